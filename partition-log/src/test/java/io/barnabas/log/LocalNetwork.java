@@ -105,6 +105,12 @@ final class LocalNetwork {
             deliver(node, whole.flip());
         }
 
+        /** Later and on another thread, so that anything may happen to the replica in between. */
+        @Override
+        public void afterReads(Runnable task) {
+            on(id, task);
+        }
+
         @Override
         public void forsake(int node) {}
 

@@ -8,6 +8,7 @@ import io.barnabas.net.frame.ArrivedFrame;
 import io.barnabas.net.frame.FrameReader;
 import io.barnabas.net.tls.RenewedContext;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -40,6 +41,11 @@ final class Acceptor {
     static final String FRAMES = "frames";
 
     private static final RefusalLog REFUSALS = new RefusalLog(LoggerFactory.getLogger(Acceptor.class), Level.WARN);
+
+    /** The sizes of one read on a connection for batches; by Netty's default a batch of 128 KB takes three system calls. */
+    private static final int MIN_READ_BYTES = 16 << 10;
+
+    private static final int MAX_READ_BYTES = 256 << 10;
     private static final int BACKLOG = 256;
 
     /** Far more connections than the largest cluster needs. */
@@ -164,6 +170,9 @@ final class Acceptor {
         /** Moves the connection to a data thread. No frame arrives before the welcome, so that none is lost on the way. */
         private void moveToData(ChannelHandlerContext ctx, Hello hello) {
             Channel channel = ctx.channel();
+            channel.config()
+                    .setRecvByteBufAllocator(
+                            new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES));
             EventLoop target = loops.nextData();
             channel.deregister().addListener(left -> {
                 if (left.isSuccess()) {

@@ -6,6 +6,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.internal.ThreadExecutorMap;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -90,6 +92,16 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
         Neighbour neighbour = neighbours.get(node);
         if (neighbour != null) {
             write(neighbour.data, frame);
+        }
+    }
+
+    @Override
+    public void afterReads(Runnable task) {
+        EventExecutor loop = ThreadExecutorMap.currentExecutor();
+        if (loop == null || loop.isShuttingDown()) {
+            task.run();
+        } else {
+            loop.execute(task);
         }
     }
 

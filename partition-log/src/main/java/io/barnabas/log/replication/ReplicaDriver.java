@@ -149,7 +149,7 @@ final class ReplicaDriver {
                 for (LogBatch batch : payload.records()) {
                     // The first batch of a log may begin before the log does.
                     if (batch.header().nextOffset() > from && batch.header().baseOffset() < to) {
-                        log.append(batch);
+                        write(batch);
                     }
                 }
             }
@@ -188,6 +188,7 @@ final class ReplicaDriver {
         ByteBuffer encoded = MessageCodec.encode(replica.partitionId(), state.self(), to, message);
         if (message instanceof Message.Records) {
             // The message speaks of records that were sent before, and must not overtake them.
+            submit();
             environment.network().stream(to.node(), List.of(encoded));
         } else if (message instanceof Message.BeginEpoch lead && lead.forNewLog()) {
             // The message may be long, and others must not wait behind it.
@@ -364,7 +365,7 @@ final class ReplicaDriver {
 
     private void store(PendingAppend append, LeaderTerm term) {
         BatchHeader header = append.batch().header().placedAt(log.endOffset(), term.epoch());
-        log.append(new LogBatch(header, append.batch().bytes(), append.release()));
+        write(new LogBatch(header, append.batch().bytes(), append.release()));
         state = ReplicaRules.step(state, new Event.Appended(log.endOffset())).state();
         term.answer(
                 append,
@@ -374,7 +375,19 @@ final class ReplicaDriver {
                         state.log().startOffset(),
                         append.batch().logAppendTimeMs()),
                 state);
-        term.grown();
+    }
+
+    /** Appends a batch to the log. Batches that were read together share one frame to each follower, and one sync. */
+    private void write(LogBatch batch) {
+        if (log.append(batch)) {
+            environment.network().afterReads(() -> line.execute(this::submit));
+        }
+    }
+
+    private void submit() {
+        // Followers come first: once a batch is written it has to be read from the file.
+        Optional.ofNullable(servingTerm()).ifPresent(LeaderTerm::grown);
+        log.submit();
     }
 
     private String tooFew() {

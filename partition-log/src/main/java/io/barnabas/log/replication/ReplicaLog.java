@@ -14,9 +14,7 @@ import io.barnabas.log.segment.SegmentLogConfig;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -46,10 +44,7 @@ final class ReplicaLog implements Closeable {
     /** Held by the thread that changes files. */
     private final ReentrantLock changing = new ReentrantLock();
 
-    private final Object gathering = new Object();
-    private List<LogOperation> gathered = new ArrayList<>();
-    private final Deque<LogBatch> unwritten = new ArrayDeque<>();
-    private boolean working;
+    private final WriteQueue queue = new WriteQueue();
 
     private volatile ProducerLedger producers;
     private volatile long endOffset;
@@ -206,9 +201,12 @@ final class ReplicaLog implements Closeable {
 
     /**
      * Appends a batch. On a follower there may be a gap before it that compaction has left, and an empty log may begin
-     * within the batch.
+     * within the batch. The batch stays in memory until {@link #submit}.
+     *
+     * @return whether it is the first batch that waits for that call
      */
-    void append(LogBatch batch) {
+    boolean append(LogBatch batch) {
+        boolean isFirst = !queue.hasStaged();
         BatchHeader header = batch.header();
         if (header.baseOffset() < endOffset && endOffset > wantedStart) {
             throw new IllegalStateException(header + " cannot follow, the log ends at " + endOffset);
@@ -217,18 +215,19 @@ final class ReplicaLog implements Closeable {
         if (header.isControl()) {
             // Written before the marker: a consumer that reads up to the marker must find it.
             LogReplay.end(header, batch.bytes(), producers, nowMs)
-                    .ifPresent(transaction ->
-                            gather(new LogOperation.Abort(transaction, producers.firstUnstable(header.nextOffset()))));
+                    .ifPresent(transaction -> queue.stage(
+                            new LogOperation.Abort(transaction, producers.firstUnstable(header.nextOffset()))));
         } else {
             producers.record(header, nowMs);
         }
         endOffset = header.nextOffset();
         bytesSinceSnapshot += header.sizeInBytes();
-        gather(new LogOperation.Write(batch));
+        queue.stage(new LogOperation.Write(batch));
         if (bytesSinceSnapshot >= SNAPSHOT_EVERY_BYTES) {
             bytesSinceSnapshot = 0;
-            gather(new LogOperation.Keep(snapshot()));
+            queue.stage(new LogOperation.Keep(snapshot()));
         }
+        return isFirst;
     }
 
     private ProducerSnapshot snapshot() {
@@ -280,17 +279,15 @@ final class ReplicaLog implements Closeable {
     }
 
     private void gather(LogOperation operation) {
-        synchronized (gathering) {
-            gathered.add(operation);
-            if (operation instanceof LogOperation.Write write) {
-                unwritten.add(write.batch());
-            }
-            if (working) {
-                return;
-            }
-            working = true;
+        queue.stage(operation);
+        submit();
+    }
+
+    /** Passes the appended batches to a disk thread. */
+    void submit() {
+        if (queue.submit()) {
+            setting.disk().execute(this::work);
         }
-        setting.disk().execute(this::work);
     }
 
     /**
@@ -300,23 +297,7 @@ final class ReplicaLog implements Closeable {
      * @return empty when the batch at the offset is in the files, or there is none
      */
     List<LogBatch> unwritten(long offset, int maxBytes) {
-        synchronized (gathering) {
-            if (unwritten.isEmpty() || unwritten.getFirst().header().baseOffset() > offset) {
-                return List.of();
-            }
-            List<LogBatch> found = new ArrayList<>();
-            int bytes = 0;
-            for (LogBatch batch : unwritten) {
-                if (batch.header().nextOffset() > offset) {
-                    bytes += batch.header().sizeInBytes();
-                    if (!found.isEmpty() && bytes > maxBytes) {
-                        break;
-                    }
-                    found.add(batch);
-                }
-            }
-            return found;
-        }
+        return queue.unwritten(offset, maxBytes);
     }
 
     /** Writes what has gathered, on a disk thread, until nothing is left or another log waits for the thread. */
@@ -337,10 +318,7 @@ final class ReplicaLog implements Closeable {
         int after;
         changing.lock();
         try {
-            synchronized (gathering) {
-                operations = gathered;
-                gathered = new ArrayList<>();
-            }
+            operations = queue.take();
             // After a failure nothing is written: the system may have dropped the pages, and no later sync would tell.
             if (failure != null || closed) {
                 giveUp(operations);
@@ -375,10 +353,7 @@ final class ReplicaLog implements Closeable {
                 default -> {}
             }
         }
-        synchronized (gathering) {
-            working = !gathered.isEmpty();
-            return working;
-        }
+        return queue.keepsWorker();
     }
 
     private void fail(Throwable cause) {
@@ -475,9 +450,7 @@ final class ReplicaLog implements Closeable {
                         .map(batch -> Pending.of(batch.header(), batch.bytes()))
                         .toList(),
                 setting.clockMs().getAsLong());
-        synchronized (gathering) {
-            run.forEach(batch -> unwritten.remove());
-        }
+        queue.written(run.size());
         run.forEach(batch -> batch.release().run());
         run.clear();
     }
@@ -486,12 +459,7 @@ final class ReplicaLog implements Closeable {
     private void giveUp(List<LogOperation> operations) {
         IOException reason = failure == null ? new IOException("the log is closed") : failure;
         List<LogOperation> all = new ArrayList<>(operations);
-        synchronized (gathering) {
-            all.addAll(gathered);
-            gathered = new ArrayList<>();
-            unwritten.clear();
-            working = false;
-        }
+        all.addAll(queue.abandon());
         for (LogOperation operation : all) {
             switch (operation) {
                 case LogOperation.Write write -> write.batch().release().run();
@@ -558,11 +526,7 @@ final class ReplicaLog implements Closeable {
             if (closed) {
                 return;
             }
-            List<LogOperation> rest;
-            synchronized (gathering) {
-                rest = gathered;
-                gathered = new ArrayList<>();
-            }
+            List<LogOperation> rest = queue.takeAll();
             if (failure != null) {
                 closed = true;
                 giveUp(rest);

@@ -29,6 +29,12 @@ public interface ReplicaNetwork extends Closeable {
     /** Sends a frame with records, given in pieces which may be changed after the call. */
     void stream(int node, List<ByteBuffer> frame);
 
+    /**
+     * Runs a task once the calling thread has handled all requests and frames that it has read; at once on a thread that reads
+     * none.
+     */
+    void afterReads(Runnable task);
+
     /** Connects anew to a node that is silent though its connections seem to be open. */
     void forsake(int node);
 

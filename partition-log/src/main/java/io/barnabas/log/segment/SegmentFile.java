@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.Deque;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +24,8 @@ final class SegmentFile {
     private static final int STAGING_BYTES = 512 << 10;
     private static final int SMALL = 16 << 10;
 
-    /** Buffers for the batches that disk threads write, one for each thread at most. */
-    private static final Queue<ByteBuffer> STAGING = new ConcurrentLinkedQueue<>();
+    /** Buffers for the batches that disk threads write, one for each thread at most. The last one used is still in the cache. */
+    private static final Deque<ByteBuffer> STAGING = new ConcurrentLinkedDeque<>();
 
     private final SegmentFiles files;
     private volatile Path path;
@@ -131,7 +131,7 @@ final class SegmentFile {
             throw DiskFault.of(path, e);
         } finally {
             if (staging.isDirect()) {
-                STAGING.offer(staging.clear());
+                STAGING.push(staging.clear());
             }
         }
     }
