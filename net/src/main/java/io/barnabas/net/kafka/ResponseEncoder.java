@@ -17,6 +17,12 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
 /** Encodes a response as pieces for the socket: buffers, and file regions for records that come from a segment. */
 final class ResponseEncoder {
 
+    /**
+     * The most bytes of records that are copied into one response. A file region splits the response into three system calls,
+     * each of which may wake the client: for a few records that costs more than the copy.
+     */
+    static final int MAX_COPIED_BYTES = 32 << 10;
+
     private ResponseEncoder() {}
 
     /**
@@ -52,6 +58,7 @@ final class ResponseEncoder {
         private ByteBuf current;
 
         private long length = -Integer.BYTES;
+        private int copyRoom = MAX_COPIED_BYTES;
 
         Pieces(ByteBufAllocator allocator) {
             this.allocator = allocator;
@@ -73,8 +80,9 @@ final class ResponseEncoder {
         @Override
         public void writeRecords(BaseRecords records) {
             if (records instanceof SliceRecords sliced) {
-                if (sliced.sizeInBytes() == 0) {
-                    sliced.release();
+                if (sliced.sizeInBytes() <= copyRoom) {
+                    copyRoom -= sliced.sizeInBytes();
+                    sliced.copyTo(current);
                     return;
                 }
                 length += current.readableBytes() + sliced.sizeInBytes();

@@ -1,6 +1,8 @@
 package io.barnabas.net.kafka;
 
 import io.barnabas.log.LogSlice;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,26 +68,34 @@ public final class SliceRecords implements BaseRecords {
                 for (FetchResponseData.FetchableTopicResponse topic : fetched.responses()) {
                     for (FetchResponseData.PartitionData partition : topic.partitions()) {
                         if (partition.records() instanceof SliceRecords sliced) {
-                            partition.setRecords(MemoryRecords.readableRecords(sliced.bytes()));
-                            sliced.release();
+                            ByteBuffer bytes = ByteBuffer.allocate(sliced.sizeInBytes);
+                            sliced.copyTo(Unpooled.wrappedBuffer(bytes).clear());
+                            partition.setRecords(MemoryRecords.readableRecords(bytes));
                         }
                     }
                 }
-            } catch (IOException e) {
+            } catch (UncheckedIOException e) {
                 releaseAll(body);
-                throw new UncheckedIOException(e);
+                throw e;
             }
         }
     }
 
-    private ByteBuffer bytes() throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(sizeInBytes);
-        while (bytes.hasRemaining()) {
-            if (channel().read(bytes, position + bytes.position()) < 0) {
-                throw new EOFException("the segment ends early");
+    /** Appends the records to a buffer, and releases the slice. */
+    void copyTo(ByteBuf into) {
+        try {
+            for (int copied = 0; copied < sizeInBytes; ) {
+                int read = into.writeBytes(channel(), position + copied, sizeInBytes - copied);
+                if (read < 0) {
+                    throw new EOFException("the segment ends early");
+                }
+                copied += read;
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            release();
         }
-        return bytes.flip();
     }
 
     /** Returns the records in a response to Fetch or ShareFetch; none for other responses. */
