@@ -141,6 +141,13 @@ final class BenchCompareCommand implements Runnable {
                     + " '<!-- bench compare -->' and '<!-- end of bench compare -->'.")
     private Optional<Path> markdown = Optional.empty();
 
+    @Option(
+            names = "--limit",
+            description =
+                    "Show the throughput of produce also as a share of what this machine allows: the same producers"
+                            + " against a broker that keeps nothing, or the disk if that is slower.")
+    private boolean limit;
+
     @Option(names = "--keep", description = "Keep the nodes' data and logs.")
     private boolean keep;
 
@@ -240,7 +247,7 @@ final class BenchCompareCommand implements Runnable {
                 .orElseGet(this::kafka);
         ComparedSystem barnabas = new BarnabasSystem(barnabasConfig, tls);
         Path directory = directory();
-        CompareRun.Settings settings = new CompareRun.Settings(rounds, planned, directory, port, keep, shown());
+        CompareRun.Settings settings = new CompareRun.Settings(rounds, planned, directory, port, keep, limit, shown());
         Comparison comparison = new CompareRun(
                         baseline, barnabas, settings, spec.commandLine().getErr())
                 .run(part -> report.write(ComparisonPage.tree(part), ComparisonPage.of(part)));

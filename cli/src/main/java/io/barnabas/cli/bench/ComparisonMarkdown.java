@@ -51,7 +51,7 @@ final class ComparisonMarkdown {
 
     private static String of(Comparison comparison, String command) {
         StringBuilder text = new StringBuilder("\n    " + command + "\n\n| workload | figure | " + comparison.baseline()
-                + " | " + comparison.candidate() + " | ratio |\n|---|---|---|---|---|\n");
+                + " | " + comparison.candidate() + " | ratio | in single rounds |\n|---|---|---|---|---|---|\n");
         String workload = "";
         for (Comparison.Row row : comparison.rows()) {
             if (LESSER.stream().noneMatch(row.figure()::endsWith)
@@ -69,6 +69,11 @@ final class ComparisonMarkdown {
                                 .map(ratio -> row.isBetter().orElse(false)
                                         ? "**" + Numbers.text(ratio) + "**"
                                         : Numbers.text(ratio))
+                                .orElse(""))
+                        .append(" | ")
+                        .append(row.ratiosByRound()
+                                .filter(ratios -> ratios.values().size() > 1)
+                                .map(ratios -> Numbers.text(ratios.lowest()) + " to " + Numbers.text(ratios.highest()))
                                 .orElse(""))
                         .append(" |\n");
                 workload = row.workload();

@@ -222,7 +222,7 @@ class BenchIT {
         Comparison comparison = new CompareRun(
                         new Stillborn(),
                         new BarnabasSystem(Map.of("log.flush", "async"), false),
-                        new CompareRun.Settings(1, workloads, directory, 24_300, false, Map.of()),
+                        new CompareRun.Settings(1, workloads, directory, 24_300, false, true, Map.of()),
                         new PrintWriter(progress))
                 .run(part -> {});
 
@@ -234,6 +234,10 @@ class BenchIT {
                 .extracting(run -> run.system() + " " + run.measurement().workload())
                 .containsExactly(
                         "Barnabas start", "Barnabas produce:records=500:warm-up=0", "Barnabas restart:partitions=5");
+        assertThat(comparison.rows())
+                .filteredOn(row -> row.figure().startsWith("share of the machine's"))
+                .singleElement()
+                .satisfies(row -> assertThat(row.candidate().get(1)).isPositive());
         assertThat(directory).doesNotExist();
         assertThat(ProcessHandle.current().descendants())
                 .noneMatch(process -> process.info().commandLine().orElse("").contains(directory.toString()));

@@ -35,10 +35,10 @@ class ComparisonMarkdownTest {
 
                     barnabas bench compare --kafka-java '-Xmx1g -Xms1g'
 
-                | workload | figure | Kafka | Barnabas | ratio |
-                |---|---|---|---|---|
-                | `produce` | throughput, MB/s | 30.0 | 90.0 | **3.00** |
-                |  | acknowledged p99, ms | 5.00 | 6.00 | 1.20 |
+                | workload | figure | Kafka | Barnabas | ratio | in single rounds |
+                |---|---|---|---|---|---|
+                | `produce` | throughput, MB/s | 30.0 | 90.0 | **3.00** |  |
+                |  | acknowledged p99, ms | 5.00 | 6.00 | 1.20 |  |
 
                 <!-- end of bench compare -->
 
@@ -60,5 +60,17 @@ class ComparisonMarkdownTest {
         assertThat(ComparisonMarkdown.hasPlace("# Benchmarks\n")).isFalse();
         assertThat(ComparisonMarkdown.hasPlace(ComparisonMarkdown.END + ComparisonMarkdown.BEGIN))
                 .isFalse();
+    }
+
+    @Test
+    void severalRoundsShowTheirSpread() {
+        List<Comparison.Run> runs = List.of(
+                run("Kafka", 30, 5),
+                run("Barnabas", 90, 5),
+                new Comparison.Run(2, "Kafka", run("Kafka", 50, 5).measurement()),
+                new Comparison.Run(2, "Barnabas", run("Barnabas", 70, 5).measurement()));
+        Comparison comparison = new Comparison("Kafka", "Barnabas", Map.of(), runs, List.of());
+        assertThat(ComparisonMarkdown.replace(PAGE, comparison, List.of("barnabas")))
+                .contains("| 40.0 | 80.0 | **2.00** | 1.40 to 3.00 |");
     }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.cli.bench.compare;
 
 import io.barnabas.cli.bench.load.BenchNodes;
+import io.barnabas.cli.bench.load.LimitBench;
 import io.barnabas.cli.bench.rules.ComparePlan;
 import io.barnabas.cli.bench.rules.Comparison;
 import io.barnabas.cli.bench.rules.Figure;
@@ -14,13 +15,16 @@ import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.FileTree;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /** Runs two systems in turn, each with fresh nodes in every round, both with the same workloads in the same order. */
@@ -28,6 +32,7 @@ public final class CompareRun {
 
     private static final int NODES = 3;
     private static final double NANOS = 1e9;
+    private static final Duration DISK_TIME = Duration.ofSeconds(2);
 
     private final ComparedSystem baseline;
     private final ComparedSystem candidate;
@@ -35,6 +40,9 @@ public final class CompareRun {
     private final PrintWriter progress;
     private final List<Comparison.Run> runs = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
+    /** By workload: the MB/s that this machine allows. */
+    private final Map<String, Double> limits = new HashMap<>();
+
     private Optional<ComparedCluster> running = Optional.empty();
     private boolean brokenOff;
 
@@ -43,10 +51,17 @@ public final class CompareRun {
      *
      * @param directory the directory for the nodes' data, deleted after each turn unless {@code keep}
      * @param port the first node's client port, or the next free one
+     * @param limit whether the throughput of producers is also shown as a share of what the machine allows
      * @param shown how both are set up, for the report
      */
     public record Settings(
-            int rounds, List<Workload> workloads, Path directory, int port, boolean keep, Map<String, String> shown) {}
+            int rounds,
+            List<Workload> workloads,
+            Path directory,
+            int port,
+            boolean keep,
+            boolean limit,
+            Map<String, String> shown) {}
 
     public CompareRun(ComparedSystem baseline, ComparedSystem candidate, Settings settings, PrintWriter progress) {
         this.baseline = baseline;
@@ -63,6 +78,9 @@ public final class CompareRun {
     public Comparison run(Consumer<Comparison> afterEach) {
         Thread atExit = new Thread(this::breakOff, "bench-cleanup");
         Runtime.getRuntime().addShutdownHook(atExit);
+        if (settings.limit()) {
+            measureLimits();
+        }
         for (ComparePlan.Turn turn : ComparePlan.turns(settings.rounds(), List.of(baseline.name(), candidate.name()))) {
             if (isBrokenOff()) {
                 // The shutdown hook runs, and cleans up.
@@ -80,6 +98,18 @@ public final class CompareRun {
             FileTree.delete(settings.directory());
         }
         return comparison();
+    }
+
+    private void measureLimits() {
+        LimitBench machine = new LimitBench(settings.directory(), DISK_TIME);
+        for (Workload workload : settings.workloads()) {
+            if (workload.kind() == Workload.Kind.PRODUCE) {
+                double limit = machine.throughput(WorkloadRun.producers(workload), workload.integer("partitions"));
+                limits.put(workload.name(), limit);
+                progress.println(workload.name() + ": this machine allows " + Numbers.text(limit) + " MB/s");
+                progress.flush();
+            }
+        }
     }
 
     private synchronized boolean isBrokenOff() {
@@ -152,8 +182,12 @@ public final class CompareRun {
     }
 
     private void add(ComparePlan.Turn turn, Measurement measurement) {
-        runs.add(new Comparison.Run(turn.round(), turn.system(), measurement));
         Figure first = measurement.figures().getFirst();
+        List<Figure> share = Stream.ofNullable(limits.get(measurement.workload()))
+                .map(limit -> Figure.high(
+                        "share of the machine's " + Numbers.text(limit) + " MB/s", "%", 100 * first.value() / limit))
+                .toList();
+        runs.add(new Comparison.Run(turn.round(), turn.system(), measurement.with(share)));
         say(
                 turn,
                 measurement.workload() + ": " + first.name() + " " + Numbers.text(first.value()) + " " + first.unit());

@@ -53,8 +53,9 @@ final class WorkloadRun {
         return new BenchTopic(client, workload.integer("partitions"), REPLICAS);
     }
 
-    private Measurement produce(Workload workload) {
-        ProduceBench.Settings settings = new ProduceBench.Settings(
+    /** Returns the producers of a workload of the kind {@link Workload.Kind#PRODUCE}. */
+    static ProduceBench.Settings producers(Workload workload) {
+        return new ProduceBench.Settings(
                 (long) workload.number("records"),
                 workload.integer("size"),
                 workload.number("rate"),
@@ -64,8 +65,11 @@ final class WorkloadRun {
                 workload.integer("batch"),
                 workload.integer("linger"),
                 workload.text("codec"));
+    }
+
+    private Measurement produce(Workload workload) {
         try (BenchTopic topic = topic(workload)) {
-            return new ProduceBench(client, topic, cluster.nodes(), settings).run();
+            return new ProduceBench(client, topic, cluster.nodes(), producers(workload)).run();
         }
     }
 

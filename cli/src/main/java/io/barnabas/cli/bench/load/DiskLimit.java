@@ -39,15 +39,19 @@ final class DiskLimit {
         write(RECORD, syncs);
         figures.add(Figure.low("disk: sync of 1,000 B p50", "ms", syncs.millis(50)));
         figures.add(Figure.low("disk: sync of 1,000 B p99", "ms", syncs.millis(99)));
+        figures.add(Figure.high("disk: three replicas, each synced after 1 MB", "MB/s", throughput()));
+        return figures;
+    }
+
+    /** Returns the MB/s of each of three files that are written side by side, and synced after each megabyte. */
+    double throughput() {
         Callable<Long> replica = () -> write(MEGABYTE, new Latencies());
         long begun = System.nanoTime();
         long written = Parallel.run(Collections.nCopies(REPLICAS, replica)).stream()
                 .mapToLong(Long::longValue)
                 .sum();
         double seconds = (System.nanoTime() - begun) / NANOS;
-        figures.add(Figure.high(
-                "disk: three replicas, each synced after 1 MB", "MB/s", written / REPLICAS / seconds / MEGABYTE));
-        return figures;
+        return written / REPLICAS / seconds / MEGABYTE;
     }
 
     /** Appends and syncs again and again; returns the bytes written. */

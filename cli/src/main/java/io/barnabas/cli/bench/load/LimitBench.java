@@ -41,18 +41,33 @@ public final class LimitBench {
                 List.of());
     }
 
+    /**
+     * Returns the MB/s that no cluster of three replicas on this machine exceeds with such producers: the lower of what they
+     * send and what the disk syncs. Compressed records take less of the disk, so only the producers count for them.
+     */
+    public double throughput(ProduceBench.Settings producers, int partitions) {
+        double sent = sent(producers, partitions);
+        return producers.compression().equals("none")
+                ? Math.min(sent, new DiskLimit(directory, time).throughput())
+                : sent;
+    }
+
     private Figure producer(int recordSize) {
-        try (SinkBroker sink = new SinkBroker(1)) {
+        return Figure.high(
+                String.format(Locale.ROOT, "producer: records of %,d B, nothing kept", recordSize),
+                "MB/s",
+                sent(new ProduceBench.Settings(RECORDS, recordSize, -1, 1, time, "all", 16_384, 5, "none"), 1));
+    }
+
+    private static double sent(ProduceBench.Settings producers, int partitions) {
+        try (SinkBroker sink = new SinkBroker(partitions)) {
             ClusterClient client = new ClusterClient(sink.address());
-            ProduceBench.Settings settings =
-                    new ProduceBench.Settings(RECORDS, recordSize, -1, 1, time, "all", 16_384, 5, "none");
-            BenchTopic topic = BenchTopic.present(client, SinkBroker.TOPIC, 1);
-            Figure sent = new ProduceBench(client, topic, new BenchNodes(List.of()), settings)
+            BenchTopic topic = BenchTopic.present(client, SinkBroker.TOPIC, partitions);
+            return new ProduceBench(client, topic, new BenchNodes(List.of()), producers)
                     .run()
                     .figures()
-                    .getFirst();
-            String name = String.format(Locale.ROOT, "producer: records of %,d B, nothing kept", recordSize);
-            return Figure.high(name, sent.unit(), sent.value());
+                    .getFirst()
+                    .value();
         }
     }
 }
