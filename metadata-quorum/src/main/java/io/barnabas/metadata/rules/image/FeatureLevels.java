@@ -10,7 +10,7 @@ public final class FeatureLevels {
     public static final String NAME = "barnabas.metadata.version";
 
     public static final int OLDEST = 1;
-    public static final int NEWEST = 2;
+    public static final int NEWEST = 3;
 
     private FeatureLevels() {}
 
@@ -22,7 +22,13 @@ public final class FeatureLevels {
          * A replica whose log lacks records that it held durably does not run. Earlier releases do not keep track of
          * such records.
          */
-        RECOVERY_POINTS(2, "replicas that miss log files which vanished");
+        RECOVERY_POINTS(2, "replicas that miss log files which vanished"),
+        /** Settings of one node or of all, and subscriptions to client metrics, are kept in the metadata. */
+        DYNAMIC_SETTINGS(3, "settings that change while nodes run"),
+        /** Groups of Kafka Streams' own protocol (KIP-1071). */
+        STREAMS_GROUPS(3, "Streams groups"),
+        /** Delegation tokens are kept in the metadata. */
+        DELEGATION_TOKENS(3, "delegation tokens");
 
         private final int level;
         private final String words;
