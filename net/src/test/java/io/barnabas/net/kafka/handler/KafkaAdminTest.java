@@ -216,7 +216,9 @@ class KafkaAdminTest {
         served.broker().createTopic("orders", 1);
         FeatureMetadata features = admin.describeFeatures().featureMetadata().get();
         assertThat(features.finalizedFeatures())
-                .isEqualTo(Map.of(
+                .containsKeys("metadata.version", "kraft.version", "group.version", "eligible.leader.replicas.version")
+                .doesNotContainKey("streams.version")
+                .containsAllEntriesOf(Map.of(
                         FeatureLevels.NAME,
                         new FinalizedVersionRange((short) 1, (short) 1),
                         "share.version",
@@ -224,9 +226,10 @@ class KafkaAdminTest {
                         "transaction.version",
                         new FinalizedVersionRange((short) 2, (short) 2)));
         assertThat(features.supportedFeatures())
-                .isEqualTo(Map.of(
+                .containsKey("streams.version")
+                .containsAllEntriesOf(Map.of(
                         FeatureLevels.NAME,
-                        new SupportedVersionRange((short) 1, (short) 2),
+                        new SupportedVersionRange((short) 1, (short) FeatureLevels.NEWEST),
                         "share.version",
                         new SupportedVersionRange((short) 0, (short) 2),
                         "transaction.version",
@@ -235,12 +238,13 @@ class KafkaAdminTest {
         assertThatThrownBy(() -> admin.updateFeatures(
                                 Map.of(
                                         FeatureLevels.NAME,
-                                        new FeatureUpdate((short) 3, FeatureUpdate.UpgradeType.UPGRADE)),
+                                        new FeatureUpdate(
+                                                (short) (FeatureLevels.NEWEST + 1), FeatureUpdate.UpgradeType.UPGRADE)),
                                 new UpdateFeaturesOptions())
                         .all()
                         .get())
                 .hasCauseInstanceOf(InvalidUpdateVersionException.class)
-                .hasMessageContaining("knows levels 1 to 2");
+                .hasMessageContaining("knows levels 1 to " + FeatureLevels.NEWEST);
 
         TopicPartition partition = new TopicPartition("orders", 0);
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(

@@ -18,17 +18,13 @@ import org.apache.kafka.common.message.ApiVersionsResponseData.FinalizedFeatureK
 import org.apache.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKey;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
 
 /** ApiVersions: returns the APIs and versions that this node serves, exactly those of the API table. */
 public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData, ApiVersionsResponseData> {
 
     private static final short OLDEST = 0;
     private static final short NEWEST = 5;
-    private static final String TRANSACTION_VERSION = "transaction.version";
-    private static final short TRANSACTIONS_WITH_EPOCHS = 2;
-
-    private static final String SHARE_VERSION = "share.version";
-    private static final short SHARE_GROUPS = 2;
 
     /** Clients that ask with an older version (kafka-clients 3.3 to 3.7) fail on a feature whose lowest version is 0. */
     private static final short FIRST_VERSION_WITH_FEATURES_FROM_ZERO = 4;
@@ -55,7 +51,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
             return CompletableFuture.completedFuture(
                     response.setErrorCode(Errors.UNSUPPORTED_VERSION.code()).setApiKeys(own));
         }
-        Errors mistaken = judgeIdentity(request);
+        Errors mistaken = namesItsSoftware(context, request) ? judgeIdentity(request) : Errors.INVALID_REQUEST;
         if (mistaken != Errors.NONE) {
             return CompletableFuture.completedFuture(response.setErrorCode(mistaken.code()));
         }
@@ -68,6 +64,14 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
         setFeatures(response, context.apiVersion());
         NodeRelease.tell(request, response);
         return CompletableFuture.completedFuture(response.setApiKeys(all));
+    }
+
+    /**
+     * Whether the client's software has a valid name and version (KIP-511). Requests of the HTTP API, which come by no
+     * listener, may leave out every field.
+     */
+    private static boolean namesItsSoftware(RequestContext context, ApiVersionsRequestData request) {
+        return context.listener().isEmpty() || new ApiVersionsRequest(request, context.apiVersion()).isValid();
     }
 
     /**
@@ -89,25 +93,30 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
     /** Sets the features that all nodes of the cluster support (KIP-584). */
     private void setFeatures(ApiVersionsResponseData response, short apiVersion) {
         MetadataImage image = broker.quorum().image();
-        setFeature(response, FeatureLevels.NAME, (short) FeatureLevels.OLDEST, (short) FeatureLevels.NEWEST, (short)
-                image.featureLevel());
-        // Tells producers that each transaction gets an epoch of its own (KIP-890).
-        setFeature(response, TRANSACTION_VERSION, (short) 0, TRANSACTIONS_WITH_EPOCHS, TRANSACTIONS_WITH_EPOCHS);
-        setFeature(response, SHARE_VERSION, (short) 0, SHARE_GROUPS, SHARE_GROUPS);
+        setFeature(response, FeatureLevels.NAME, FeatureLevels.OLDEST, FeatureLevels.NEWEST, image.featureLevel());
+        for (KafkaFeature feature : KafkaFeature.values()) {
+            setFeature(response, feature.kafkaName(), feature.min(), feature.max(), feature.level(image));
+        }
         response.setFinalizedFeaturesEpoch(image.index());
         if (apiVersion < FIRST_VERSION_WITH_FEATURES_FROM_ZERO) {
             response.supportedFeatures().removeIf(feature -> feature.minVersion() == 0);
         }
     }
 
-    private static void setFeature(ApiVersionsResponseData response, String name, short min, short max, short level) {
+    private static void setFeature(ApiVersionsResponseData response, String name, int min, int max, int level) {
         response.supportedFeatures()
-                .add(new SupportedFeatureKey().setName(name).setMinVersion(min).setMaxVersion(max));
-        response.finalizedFeatures()
-                .add(new FinalizedFeatureKey()
+                .add(new SupportedFeatureKey()
                         .setName(name)
-                        .setMinVersionLevel(level)
-                        .setMaxVersionLevel(level));
+                        .setMinVersion((short) min)
+                        .setMaxVersion((short) max));
+        // A feature that is off has no finalized level: older clients fail on 0.
+        if (level > 0) {
+            response.finalizedFeatures()
+                    .add(new FinalizedFeatureKey()
+                            .setName(name)
+                            .setMinVersionLevel((short) level)
+                            .setMaxVersionLevel((short) level));
+        }
     }
 
     private static ApiVersion version(ApiKeys key, short min, short max) {

@@ -24,7 +24,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * UpdateFeatures (KIP-584): raises the cluster's feature level, which finishes an upgrade. Every registered node has to
- * answer, and to run a release that supports the level.
+ * answer, and to run a release that supports the level. An update of a {@link KafkaFeature} to the level in force succeeds
+ * and changes nothing.
  */
 public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestData, UpdateFeaturesResponseData> {
 
@@ -45,11 +46,16 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
     public CompletionStage<UpdateFeaturesResponseData> handle(
             RequestContext context, UpdateFeaturesRequestData request) {
         UpdateFeaturesResponseData response = new UpdateFeaturesResponseData();
+        // A raised level cannot be taken back, so a request that fails as a whole must not raise it.
+        boolean failsWhole = context.apiVersion() >= FIRST_VERSION_WITHOUT_RESULTS
+                && request.featureUpdates().stream()
+                        .anyMatch(update -> !update.feature().equals(FeatureLevels.NAME)
+                                && kafkaFlaw(update).isPresent());
         List<CompletableFuture<Void>> updates = request.featureUpdates().stream()
                 .map(update -> {
                     UpdatableFeatureResult result = new HashFloodSafe.UpdatedFeature().setFeature(update.feature());
                     response.results().add(result);
-                    return raise(update, request.validateOnly())
+                    return raise(update, request.validateOnly() || failsWhole)
                             .thenAccept(flaw -> flaw.ifPresent(why -> refuse(context, response, result, why)));
                 })
                 .toList();
@@ -68,7 +74,7 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
     /** Raises the feature level. Completes with the reason why that is impossible; empty when it is done. */
     private CompletableFuture<Optional<String>> raise(FeatureUpdateKey update, boolean validateOnly) {
         if (!update.feature().equals(FeatureLevels.NAME)) {
-            return flaw("feature '" + update.feature() + "' is unknown; the one feature is " + FeatureLevels.NAME);
+            return CompletableFuture.completedFuture(kafkaFlaw(update));
         }
         int asked = update.maxVersionLevel();
         int present = broker.quorum().image().featureLevel();
@@ -90,6 +96,11 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
                                 .thenApply(answer -> answer instanceof Proposals.Answer.Failed failed
                                         ? Optional.of(failed.message())
                                         : Optional.empty()));
+    }
+
+    private Optional<String> kafkaFlaw(FeatureUpdateKey update) {
+        return KafkaFeature.flaw(
+                update.feature(), update.maxVersionLevel(), broker.quorum().image());
     }
 
     private static CompletableFuture<Optional<String>> flaw(String words) {

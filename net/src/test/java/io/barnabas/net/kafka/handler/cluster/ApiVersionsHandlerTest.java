@@ -13,6 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node says of itself can be read by clients of every age, and one that says whom it means is answered by no other. */
@@ -44,7 +45,7 @@ class ApiVersionsHandlerTest {
     @ValueSource(ints = {3, 4, 5})
     void everyVersionNamesFeaturesThatItsClientsCanRead(int version) throws Exception {
         ApiVersionsResponseData response =
-                caller.call(new ApiVersionsHandler(cluster, List.of()), version, new ApiVersionsRequestData());
+                caller.call(new ApiVersionsHandler(cluster, List.of()), version, from("test", "1"));
         assertThat(response.finalizedFeatures())
                 .extracting(FinalizedFeatureKey::name)
                 .contains("transaction.version", "share.version");
@@ -62,11 +63,32 @@ class ApiVersionsHandlerTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "INTERNAL, 3, librdkafka, 2.0.2-RC1, NONE",
+        "INTERNAL, 2, '', '', NONE",
+        "INTERNAL, 3, '', '', INVALID_REQUEST",
+        "INTERNAL, 4, two words, 1, INVALID_REQUEST",
+        "'', 5, '', '', NONE"
+    })
+    void clientsOfListenersNameTheirSoftware(String listener, int version, String name, String release, Errors error)
+            throws Exception {
+        try (Caller client = new Caller(listener)) {
+            ApiVersionsResponseData response =
+                    client.call(new ApiVersionsHandler(cluster, List.of()), version, from(name, release));
+            assertThat(response.errorCode()).isEqualTo(error.code());
+        }
+    }
+
+    private static ApiVersionsRequestData from(String software, String release) {
+        return new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion(release);
+    }
+
     private Errors ask(String clusterId, int nodeId) throws Exception {
         ApiVersionsResponseData response = caller.call(
                 new ApiVersionsHandler(cluster, List.of()),
                 5,
-                new ApiVersionsRequestData().setClusterId(clusterId).setNodeId(nodeId));
+                from("test", "1").setClusterId(clusterId).setNodeId(nodeId));
         return Errors.forCode(response.errorCode());
     }
 }

@@ -17,6 +17,7 @@ import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequest;
 import org.apache.kafka.common.message.DescribeProducersResponseData.PartitionResponse;
 import org.apache.kafka.common.message.DescribeProducersResponseData.ProducerState;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -104,12 +105,18 @@ class FeaturesAndProducersTest {
     @ParameterizedTest
     @CsvSource({
         "barnabas.metadata.version, 1, NONE, ''",
-        "barnabas.metadata.version, 3, INVALID_UPDATE_VERSION, knows levels 1 to 2",
+        "barnabas.metadata.version, 4, INVALID_UPDATE_VERSION, knows levels 1 to 3",
         "barnabas.metadata.version, 0, INVALID_UPDATE_VERSION, level 0 is not supported",
-        "metadata.version, 1, INVALID_UPDATE_VERSION, the one feature is barnabas.metadata.version",
+        "metadata.version, 33, NONE, ''",
+        "metadata.version, 25, INVALID_UPDATE_VERSION, cannot go back to 25",
+        "group.version, 1, NONE, ''",
+        "group.version, 2, INVALID_UPDATE_VERSION, its levels are 0 to 1",
+        "streams.version, 0, NONE, ''",
+        "streams.version, 1, INVALID_UPDATE_VERSION, barnabas upgrade finish",
+        "other.version, 1, INVALID_UPDATE_VERSION, is unknown",
     })
     void grantsTheLevelItHasAndNoOther(String feature, int level, Errors error, String message) throws Exception {
-        assertThat(FeatureLevels.NEWEST).isEqualTo(2);
+        assertThat(FeatureLevels.NEWEST).isEqualTo(3);
         UpdateFeaturesHandler handler = new UpdateFeaturesHandler(broker);
         for (int version = 0; version <= 2; version++) {
             UpdateFeaturesResponseData response = caller.call(handler, version, Requests.upgrade(feature, level));
@@ -136,11 +143,17 @@ class FeaturesAndProducersTest {
         UpdateFeaturesResponseData tried = caller.call(
                 handler, 2, Requests.upgrade(FeatureLevels.NAME, level).setValidateOnly(true));
         assertThat(tried.errorCode()).isEqualTo(Errors.NONE.code());
+        UpdateFeaturesRequestData mixed = Requests.upgrade(FeatureLevels.NAME, level);
+        mixed.featureUpdates().add(new UpdateFeaturesRequestData.FeatureUpdateKey().setFeature("other.version"));
+        assertThat(caller.call(handler, 2, mixed).errorMessage()).contains("is unknown");
         assertThat(broker.quorum().image().featureLevel()).isEqualTo(1);
         assertThat(caller.call(handler, 2, Requests.upgrade(FeatureLevels.NAME, level))
                         .errorCode())
                 .isEqualTo(Errors.NONE.code());
         assertThat(broker.quorum().image().featureLevel()).isEqualTo(level);
+        assertThat(caller.call(handler, 2, Requests.upgrade("streams.version", 1))
+                        .errorCode())
+                .isZero();
         assertThat(caller.call(handler, 2, Requests.upgrade(FeatureLevels.NAME, 1))
                         .errorMessage())
                 .contains("cannot go back to 1");
