@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
 final class Limits {
 
     static final String HELP =
-            "produce and consume (bytes per second), request (percent of a thread's time), connections (new"
-                    + " ones per second, of an address); Kafka's names do as well.";
+            "produce and consume (bytes per second), request (percent of a thread's time), mutations (partitions"
+                    + " created or deleted per second), connections (new ones per second, of an address); Kafka's names do as well.";
 
     private static final Map<String, String> NAMES = new TreeMap<>(Map.of(
             "produce", "producer_byte_rate",
             "consume", "consumer_byte_rate",
             "request", "request_percentage",
+            "mutations", "controller_mutation_rate",
             "connections", "connection_creation_rate"));
 
     private Limits() {}

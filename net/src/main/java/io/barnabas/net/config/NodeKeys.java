@@ -143,6 +143,12 @@ public final class NodeKeys {
 
     private static final SettingTable NEW_TOPICS = new SettingTable("New topics", "");
 
+    public static final Setting<Integer> MUTATION_WINDOWS =
+            NEW_TOPICS.add("controller.quota.window.num", integer(1), 11, """
+            Number of windows for which a client saves up its unused quota controller_mutation_rate.""");
+    public static final Setting<Integer> MUTATION_WINDOW_SECONDS =
+            NEW_TOPICS.add("controller.quota.window.size.seconds", integer(1), 1, """
+            Length of one of the windows of controller.quota.window.num.""");
     public static final Setting<Boolean> AUTO_CREATE_TOPICS_ENABLE =
             NEW_TOPICS.add("auto.create.topics.enable", bool(), true, """
             Whether a metadata request for an unknown topic creates it, when the client allows that.""");

@@ -147,6 +147,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 login,
                 control.of(
                         login.principal(), (InetSocketAddress) channel.channel().remoteAddress()),
+                throttle.mutations(),
                 channel.channel().eventLoop(),
                 departure,
                 request.memory());

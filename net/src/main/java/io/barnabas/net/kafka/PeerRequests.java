@@ -13,6 +13,8 @@ import io.barnabas.net.proto.ClientQuestion;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import io.barnabas.net.proto.PeerQuery;
+import io.barnabas.net.quota.ClientQuotas;
+import io.barnabas.net.quota.MutationQuota;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -144,6 +146,7 @@ public final class PeerRequests implements Peers {
                     remote,
                     Login.known(() -> visitor.isEmpty() ? PRINCIPAL : visitor),
                     access,
+                    new MutationQuota(ClientQuotas.NONE),
                     loops.group().next(),
                     new Departure(),
                     new HeldMemory(memory.lanes().getFirst(), 0));

@@ -3,6 +3,7 @@ package io.barnabas.net.kafka;
 import io.barnabas.net.access.Access;
 import io.barnabas.net.frame.HeldMemory;
 import io.barnabas.net.login.Login;
+import io.barnabas.net.quota.MutationQuota;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param remote the client's address
  * @param login the client's authentication state
  * @param access the client's permissions
+ * @param mutations the client's quota of partitions to create and delete
  * @param eventLoop the connection's event loop, for timers
  * @param departure tells requests that wait that the client leaves
  * @param memory the memory that the request holds; code that keeps its record batches after the response needs a reference
@@ -32,6 +34,7 @@ public record RequestContext(
         InetSocketAddress remote,
         Login login,
         Access access,
+        MutationQuota mutations,
         EventLoop eventLoop,
         Departure departure,
         HeldMemory memory) {}

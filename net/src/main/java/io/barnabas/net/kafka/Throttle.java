@@ -2,11 +2,14 @@ package io.barnabas.net.kafka;
 
 import io.barnabas.net.login.Login;
 import io.barnabas.net.quota.ClientQuotas;
+import io.barnabas.net.quota.MutationQuota;
 import io.barnabas.net.quota.QuotaKey;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -33,13 +36,22 @@ final class Throttle {
         }
     };
 
+    private static final Set<ApiKeys> MUTATING =
+            EnumSet.of(ApiKeys.CREATE_TOPICS, ApiKeys.CREATE_PARTITIONS, ApiKeys.DELETE_TOPICS);
+
     private final ClientQuotas quotas;
+    private final MutationQuota mutations;
     private final Login login;
     private final AtomicLong workedNs = new AtomicLong();
 
     Throttle(ClientQuotas quotas, Login login) {
         this.quotas = quotas;
         this.login = login;
+        this.mutations = new MutationQuota(quotas);
+    }
+
+    MutationQuota mutations() {
+        return mutations;
     }
 
     /** Counts the time that a thread has worked for the client since {@code sinceNs}. */
@@ -67,6 +79,9 @@ final class Throttle {
                     .mapToLong(records -> records == null ? 0 : records.sizeInBytes())
                     .sum();
             silentMs = Math.max(silentMs, use(request, QuotaKey.CONSUMED, consumed));
+        } else if (MUTATING.contains(request.api().key())) {
+            // These responses are encoded already, with the time that their handlers have set.
+            silentMs = Math.max(silentMs, mutations.throttleMs());
         }
         int told = (int) Math.min(silentMs, Integer.MAX_VALUE);
         if (told > 0 && body != null) {

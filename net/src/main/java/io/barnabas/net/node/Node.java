@@ -472,8 +472,7 @@ public final class Node implements AutoCloseable {
         Mechanisms mechanisms = new Mechanisms(
                 config.clients().logins(),
                 () -> broker.quorum().image().security().users());
-        ClientQuotas quotas =
-                new ClientQuotas(() -> broker.quorum().image().security().quotas());
+        ClientQuotas quotas = ClientSecurity.quotas(config, broker.quorum());
         List<KafkaListener> listeners = new ArrayList<>();
         for (ProtectedListener listener : config.listeners()) {
             ListenerSecurity security = new ListenerSecurity(

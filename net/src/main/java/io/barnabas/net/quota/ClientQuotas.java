@@ -14,17 +14,20 @@ import org.jspecify.annotations.Nullable;
 public final class ClientQuotas {
 
     /** No quotas. */
-    public static final ClientQuotas NONE = new ClientQuotas(() -> Quotas.NONE);
+    public static final ClientQuotas NONE = new ClientQuotas(() -> Quotas.NONE, 1);
 
     private static final String USER = "User:";
     private static final int MANY = 10_000;
 
     private final Supplier<Quotas> quotas;
+    private final long mutationWindowSeconds;
     private final Map<Account, Allowance> accounts = new ConcurrentHashMap<>();
 
     private record Account(QuotaKey key, QuotaEntity payer) {}
 
-    public ClientQuotas(Supplier<Quotas> quotas) {
+    /** @param mutationWindowSeconds for how long unused mutations are saved up; for other quotas it is one second */
+    public ClientQuotas(Supplier<Quotas> quotas, long mutationWindowSeconds) {
+        this.mutationWindowSeconds = mutationWindowSeconds;
         this.quotas = quotas;
     }
 
@@ -40,8 +43,12 @@ public final class ClientQuotas {
      * @return for how many milliseconds the client is to be throttled
      */
     public long use(QuotaKey key, String principal, @Nullable String clientId, double amount) {
+        return use(key, limit(key, principal, clientId), amount);
+    }
+
+    Optional<Quotas.Limit> limit(QuotaKey key, String principal, @Nullable String clientId) {
         String user = principal.startsWith(USER) ? principal.substring(USER.length()) : principal;
-        return use(key, quotas.get().of(key.kafkaName(), user, clientId == null ? "" : clientId), amount);
+        return quotas.get().of(key.kafkaName(), user, clientId == null ? "" : clientId);
     }
 
     /** Counts a new connection; returns for how many milliseconds its client should have waited. */
@@ -55,11 +62,16 @@ public final class ClientQuotas {
             return 0;
         }
         long nowNs = System.nanoTime();
+        long waitNs = allowance(key, limit.get(), nowNs).use(amount, limit.get().value(), nowNs);
+        return TimeUnit.NANOSECONDS.toMillis(waitNs);
+    }
+
+    Allowance allowance(QuotaKey key, Quotas.Limit limit, long nowNs) {
         if (accounts.size() > MANY) {
             accounts.values().removeIf(allowance -> allowance.isWhole(nowNs));
         }
-        long waitNs = accounts.computeIfAbsent(new Account(key, limit.get().payer()), account -> new Allowance(nowNs))
-                .use(amount, limit.get().value(), nowNs);
-        return TimeUnit.NANOSECONDS.toMillis(waitNs);
+        long windowSeconds = key == QuotaKey.MUTATIONS ? mutationWindowSeconds : 1;
+        return accounts.computeIfAbsent(
+                new Account(key, limit.payer()), account -> new Allowance(windowSeconds, nowNs));
     }
 }

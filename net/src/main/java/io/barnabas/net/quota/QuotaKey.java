@@ -12,6 +12,8 @@ public enum QuotaKey {
     CONSUMED("consumer_byte_rate", false),
     /** Percent of the time of one thread. */
     WORK("request_percentage", false),
+    /** Partitions that are created or deleted per second. */
+    MUTATIONS("controller_mutation_rate", false),
     /** New connections per second. */
     CONNECTIONS("connection_creation_rate", true);
 

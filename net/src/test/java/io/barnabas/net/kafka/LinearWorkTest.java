@@ -12,6 +12,8 @@ import io.barnabas.net.kafka.testing.CrowdedRequest.Kind;
 import io.barnabas.net.kafka.testing.FakeBroker;
 import io.barnabas.net.login.Login;
 import io.barnabas.net.node.KafkaApis;
+import io.barnabas.net.quota.ClientQuotas;
+import io.barnabas.net.quota.MutationQuota;
 import io.barnabas.net.tls.ListenerTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -153,6 +155,7 @@ class LinearWorkTest {
                 new InetSocketAddress("127.0.0.1", 1),
                 Login.known(() -> ListenerTls.ANONYMOUS),
                 Access.OPEN,
+                new MutationQuota(ClientQuotas.NONE),
                 channel.eventLoop(),
                 new Departure(),
                 new HeldMemory(memory, 0));

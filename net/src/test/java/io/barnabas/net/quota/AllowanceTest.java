@@ -13,7 +13,7 @@ class AllowanceTest {
 
     @Test
     void aSecondsWorthIsFreeAndTheRestIsWaitedFor() {
-        Allowance allowance = new Allowance(0);
+        Allowance allowance = new Allowance(1, 0);
         assertThat(allowance.use(100, 100, 0)).isZero();
         assertThat(allowance.use(50, 100, 0)).isEqualTo(SECOND_NS / 2);
         assertThat(allowance.isWhole(SECOND_NS)).isFalse();
@@ -21,12 +21,22 @@ class AllowanceTest {
         assertThat(allowance.use(100, 100, 3 * SECOND_NS)).isZero();
     }
 
+    @Test
+    void aDebtRefusesFurtherUseAndShrinksWhenTheRateRises() {
+        Allowance allowance = new Allowance(10, 0);
+        assertThat(allowance.useUnlessInDebt(30, 2, 0)).isZero();
+        assertThat(allowance.useUnlessInDebt(30, 2, 0)).isEqualTo(5 * SECOND_NS);
+        assertThat(allowance.useUnlessInDebt(30, 2, SECOND_NS)).isEqualTo(4 * SECOND_NS);
+        assertThat(allowance.useUnlessInDebt(30, 8, SECOND_NS)).isEqualTo(SECOND_NS);
+        assertThat(allowance.useUnlessInDebt(30, 8, 2 * SECOND_NS)).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void whoeverWaitsAsToldGetsTheRateAndNoMore(long seed) {
         Random random = new Random(seed);
         double rate = 1 + random.nextInt(1_000_000);
-        Allowance allowance = new Allowance(0);
+        Allowance allowance = new Allowance(1, 0);
         long nowNs = 0;
         double used = 0;
         double last = 0;

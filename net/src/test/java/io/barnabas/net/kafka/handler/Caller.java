@@ -7,6 +7,8 @@ import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Departure;
 import io.barnabas.net.kafka.RequestContext;
 import io.barnabas.net.login.Login;
+import io.barnabas.net.quota.ClientQuotas;
+import io.barnabas.net.quota.MutationQuota;
 import io.barnabas.net.tls.ListenerTls;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
@@ -72,6 +74,7 @@ public final class Caller implements AutoCloseable {
                 new InetSocketAddress("127.0.0.1", 1),
                 Login.known(() -> ListenerTls.ANONYMOUS),
                 access,
+                new MutationQuota(ClientQuotas.NONE),
                 loop,
                 new Departure(),
                 new HeldMemory(memory, 0));

@@ -26,11 +26,15 @@ import org.apache.kafka.common.protocol.Errors;
 public final class CreatePartitionsHandler
         implements ApiHandler<CreatePartitionsRequestData, CreatePartitionsResponseData> {
 
+    private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 3;
+
     private final Proposals proposals;
+    private final TopicMutations mutations;
     private final TopicReadiness readiness;
 
     public CreatePartitionsHandler(Broker broker) {
         this.proposals = new Proposals(broker);
+        this.mutations = new TopicMutations(broker, FIRST_VERSION_WITH_QUOTA_ERROR);
         this.readiness = new TopicReadiness(broker);
     }
 
@@ -59,7 +63,8 @@ public final class CreatePartitionsHandler
             }
         }
         return CompletableFuture.allOf(growths.toArray(CompletableFuture[]::new))
-                .thenApply(done -> response);
+                .thenApply(
+                        done -> response.setThrottleTimeMs(context.mutations().throttleMs()));
     }
 
     private CompletableFuture<?> grow(
@@ -77,8 +82,8 @@ public final class CreatePartitionsHandler
             grown(result, proposals.rehearse(command));
             return CompletableFuture.completedFuture(null);
         }
-        return proposals
-                .propose(command)
+        return mutations
+                .propose(context, command)
                 .thenComposeAsync(
                         answer -> grown(result, answer)
                                 ? readiness.await(topic.name(), context.eventLoop(), request.timeoutMs())

@@ -41,13 +41,17 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
     /** Stands for the node's default number of partitions or replicas (KIP-464). */
     private static final int DEFAULT = -1;
 
+    private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 6;
+
     private final Broker broker;
     private final Proposals proposals;
+    private final TopicMutations mutations;
     private final TopicReadiness readiness;
 
     public CreateTopicsHandler(Broker broker) {
         this.broker = broker;
         this.proposals = new Proposals(broker);
+        this.mutations = new TopicMutations(broker, FIRST_VERSION_WITH_QUOTA_ERROR);
         this.readiness = new TopicReadiness(broker);
     }
 
@@ -74,7 +78,8 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             }
         }
         return CompletableFuture.allOf(creations.toArray(CompletableFuture[]::new))
-                .thenApply(done -> response);
+                .thenApply(
+                        done -> response.setThrottleTimeMs(context.mutations().throttleMs()));
     }
 
     private CompletableFuture<?> create(
@@ -116,8 +121,8 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             }
             return CompletableFuture.completedFuture(null);
         }
-        return proposals
-                .propose(command)
+        return mutations
+                .propose(context, command)
                 .thenComposeAsync(
                         answer -> created(context, result, answer)
                                 ? readiness.await(command.name(), context.eventLoop(), request.timeoutMs())

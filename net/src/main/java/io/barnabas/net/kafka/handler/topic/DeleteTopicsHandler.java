@@ -3,7 +3,6 @@ package io.barnabas.net.kafka.handler.topic;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.access.Access;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.RequestContext;
@@ -31,11 +30,15 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
 
     private static final int FIRST_VERSION_WITH_IDS = 6;
 
+    private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 5;
+
     private final Proposals proposals;
+    private final TopicMutations mutations;
     private final Partitions partitions;
 
     public DeleteTopicsHandler(Broker broker) {
         this.proposals = new Proposals(broker);
+        this.mutations = new TopicMutations(broker, FIRST_VERSION_WITH_QUOTA_ERROR);
         this.partitions = new Partitions(broker);
     }
 
@@ -50,11 +53,11 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
                 .filter(DeleteTopicsHandler::isNamedOneWay)
                 .allMatch(topic -> find(topic).isPresent());
         return knowsAll
-                ? deleteAll(context.access(), wanted, Optional.empty())
+                ? deleteAll(context, wanted, Optional.empty())
                 : proposals
                         .catchUp()
                         .thenCompose(answer -> deleteAll(
-                                context.access(),
+                                context,
                                 wanted,
                                 answer instanceof Proposals.Answer.Failed failed
                                         ? Optional.of(failed)
@@ -63,19 +66,19 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
 
     /** @param doubt why a topic that is unknown here may exist all the same */
     private CompletableFuture<DeleteTopicsResponseData> deleteAll(
-            Access access, List<DeleteTopicState> wanted, Optional<Proposals.Answer.Failed> doubt) {
+            RequestContext context, List<DeleteTopicState> wanted, Optional<Proposals.Answer.Failed> doubt) {
         List<Optional<TopicInfo>> found = wanted.stream().map(this::find).toList();
         Map<UUID, Integer> mentions = new HashMap<>();
         found.forEach(topic -> topic.ifPresent(known -> mentions.merge(known.id(), 1, Integer::sum)));
         List<CompletableFuture<DeletableTopicResult>> deletions = new ArrayList<>();
         for (int i = 0; i < wanted.size(); i++) {
-            deletions.add(delete(access, wanted.get(i), found.get(i), mentions, doubt));
+            deletions.add(delete(context, wanted.get(i), found.get(i), mentions, doubt));
         }
         return CompletableFuture.allOf(deletions.toArray(CompletableFuture[]::new))
                 .thenApply(done -> {
                     DeleteTopicsResponseData response = new DeleteTopicsResponseData();
                     deletions.forEach(deletion -> response.responses().add(deletion.join()));
-                    return response;
+                    return response.setThrottleTimeMs(context.mutations().throttleMs());
                 });
     }
 
@@ -88,7 +91,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     }
 
     private CompletableFuture<DeletableTopicResult> delete(
-            Access access,
+            RequestContext context,
             DeleteTopicState wanted,
             Optional<TopicInfo> found,
             Map<UUID, Integer> mentions,
@@ -101,7 +104,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
         String name = found.map(TopicInfo::name).orElse(wanted.name());
         // Only clients that may describe the topic are told that it does not exist.
         Operation needed = found.isPresent() ? Operation.DELETE : Operation.DESCRIBE;
-        if (name != null && !access.allowsTopic(needed, name)) {
+        if (name != null && !context.access().allowsTopic(needed, name)) {
             return fail(result, Errors.TOPIC_AUTHORIZATION_FAILED, "you may not delete this topic");
         }
         if (found.isEmpty() && doubt.isPresent()) {
@@ -117,10 +120,12 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
         if (Objects.requireNonNull(mentions.get(topic.id())) > 1) {
             return fail(result, Errors.INVALID_REQUEST, "topic '" + topic.name() + "' appears twice in the request");
         }
-        return proposals.propose(new MetadataCommand.DeleteTopic(topic.id())).thenCompose(answer -> switch (answer) {
-            case Proposals.Answer.Done done -> CompletableFuture.completedFuture(result);
-            case Proposals.Answer.Failed failed -> fail(result, failed.error(), failed.message());
-        });
+        return mutations
+                .propose(context, new MetadataCommand.DeleteTopic(topic.id()))
+                .thenCompose(answer -> switch (answer) {
+                    case Proposals.Answer.Done done -> CompletableFuture.completedFuture(result);
+                    case Proposals.Answer.Failed failed -> fail(result, failed.error(), failed.message());
+                });
     }
 
     private static CompletableFuture<DeletableTopicResult> fail(

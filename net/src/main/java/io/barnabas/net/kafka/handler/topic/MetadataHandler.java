@@ -58,12 +58,12 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private static final int SHORT_ANSWER_TOPICS = 50;
 
     private final Broker broker;
-    private final Proposals proposals;
+    private final TopicMutations mutations;
     private final TopicReadiness readiness;
 
     public MetadataHandler(Broker broker) {
         this.broker = broker;
-        this.proposals = new Proposals(broker);
+        this.mutations = new TopicMutations(broker, 0);
         this.readiness = new TopicReadiness(broker);
     }
 
@@ -131,8 +131,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 broker.settings().defaultReplicationFactor(),
                 List.of(),
                 Map.of());
-        return proposals
-                .propose(command)
+        return mutations
+                .propose(context, command)
                 .thenComposeAsync(
                         answer -> {
                             Errors code =
@@ -141,8 +141,10 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                             if (code == Errors.NONE || code == Errors.TOPIC_ALREADY_EXISTS) {
                                 return readiness.await(name, context.eventLoop(), CREATION_TIMEOUT_MS);
                             }
-                            // Clients treat a timeout as final, but ask again while a leader is not available.
-                            refused.put(name, code == Errors.REQUEST_TIMED_OUT ? Errors.LEADER_NOT_AVAILABLE : code);
+                            // Clients treat these errors as final, but ask again while a leader is not available.
+                            boolean passes =
+                                    code == Errors.REQUEST_TIMED_OUT || code == Errors.THROTTLING_QUOTA_EXCEEDED;
+                            refused.put(name, passes ? Errors.LEADER_NOT_AVAILABLE : code);
                             return CompletableFuture.completedFuture(null);
                         },
                         context.eventLoop());

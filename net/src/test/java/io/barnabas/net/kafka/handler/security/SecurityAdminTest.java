@@ -95,7 +95,7 @@ class SecurityAdminTest {
                 new AccessControl(
                         new AccessControl.Settings(true, Set.of("User:admin"), false),
                         () -> current(broker).rules()),
-                new ClientQuotas(() -> current(broker).quotas()));
+                new ClientQuotas(() -> current(broker).quotas(), 1));
     }
 
     private static Security current(FakeBroker broker) {
