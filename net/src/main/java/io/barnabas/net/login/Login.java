@@ -156,10 +156,13 @@ public final class Login {
             throw refused("the client must choose a mechanism first", null);
         }
         try {
+            // Pipelined steps run on several threads, and a SaslServer must not mix the names and credentials of two.
+            synchronized (proving.server()) {
             byte[] challenge = proving.server().evaluateResponse(token);
             return new Step(
                     challenge == null ? new byte[0] : challenge,
                     proving.server().isComplete() ? proven(proving) : Duration.ZERO);
+            }
         } catch (SaslException | SaslAuthenticationException e) {
             throw refused("user, password or token is wrong (" + proving.mechanism() + ")", e);
         }
