@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.barnabas.metadata.rules.MetadataCommand.QuotaChange;
 import io.barnabas.metadata.rules.MetadataCommand.UserChange;
 import io.barnabas.metadata.rules.access.AccessRule;
+import io.barnabas.metadata.rules.access.DelegationToken;
 import io.barnabas.metadata.rules.access.Quotas;
 import io.barnabas.metadata.rules.access.Security;
 import io.barnabas.metadata.rules.codec.NewerReleaseException;
@@ -56,7 +57,8 @@ final class ImageCodec {
             @Tag(9) List<Coordinator> coordinators,
             @Tag(10) List<UserChange> users,
             @Tag(11) List<AccessRule> accessRules,
-            @Tag(12) List<QuotaChange> quotas) {}
+            @Tag(12) List<QuotaChange> quotas,
+            @Tag(13) List<DelegationToken> tokens) {}
 
     record Config(@Tag(1) ConfigResource resource, @Tag(2) Map<String, String> values) {}
 
@@ -85,7 +87,8 @@ final class ImageCodec {
                 image.coordinators(),
                 users,
                 security.rules().all().toList(),
-                quotas));
+                quotas,
+                List.copyOf(security.tokens().values())));
     }
 
     static byte[] encode(Snapshot snapshot) {
@@ -137,6 +140,9 @@ final class ImageCodec {
         Security security = Security.NONE;
         for (UserChange user : snapshot.users()) {
             security = security.withUser(user.user(), user.mechanism(), user.proof());
+        }
+        for (DelegationToken token : snapshot.tokens()) {
+            security = security.withToken(token);
         }
         Quotas quotas = Quotas.NONE;
         for (QuotaChange quota : snapshot.quotas()) {

@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.access.AccessRule;
+import io.barnabas.metadata.rules.access.DelegationToken;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.access.Quotas;
@@ -53,6 +54,8 @@ class GoldenMetadataTest {
             List.of(new Endpoint("PLAINTEXT", "10.0.0.1", 9092), new Endpoint("SSL", "host", 9093));
     private static final AccessRule RULE = new AccessRule(
             new ResourcePattern(ResourceKind.TOPIC, true, "orders."), "User:anna", "10.0.0.0/8", Operation.READ, true);
+    private static final DelegationToken TOKEN =
+            new DelegationToken("id", "hash", "User:anna", "User:ben", List.of("User:cleo"), 1, 2, 3);
     private static final QuotaEntity PAYER = new QuotaEntity(Map.of("user", Optional.of("anna")));
 
     private static final GroupRecord.CommittedOffset OFFSET =
@@ -164,6 +167,9 @@ class GoldenMetadataTest {
                         new MetadataCommand.ChangeAccessRules(List.of(RULE), everyRule()),
                         new MetadataCommand.ChangeUsers(
                                 List.of(new MetadataCommand.UserChange("anna", "SCRAM-SHA-256", Optional.of("proof")))),
+                        new MetadataCommand.CreateDelegationToken(TOKEN),
+                        new MetadataCommand.SetDelegationTokenExpiry("id", "User:anna", 5, -1),
+                        new MetadataCommand.RemoveExpiredDelegationTokens(5),
                         new MetadataCommand.ChangeQuotas(List.of(
                                 new MetadataCommand.QuotaChange(PAYER, "request_percentage", Optional.of(1.5)))),
                         new MetadataCommand.RaiseFeatureLevel(2))
@@ -260,6 +266,9 @@ class GoldenMetadataTest {
     void imagesAndAnswersAreAsReleased() throws Exception {
         List<GoldenBytes.Sample> samples = new ArrayList<>();
         samples.add(new GoldenBytes.Sample("Image", image(), ImageCodec.encode(image()), ImageCodec::decode));
+        MetadataImage withToken = image().withFeatureLevel(3).withSecurity(Security.NONE.withToken(TOKEN));
+        samples.add(new GoldenBytes.Sample(
+                "Image.DelegationToken", withToken, ImageCodec.encode(withToken), ImageCodec::decode));
         for (CommandReply reply : List.of(
                 new CommandReply.Done(),
                 new CommandReply.NodeEpoch(7),

@@ -22,7 +22,8 @@ final class RuleOptions {
             index = "2",
             paramLabel = "TARGET",
             converter = Target.Converter.class,
-            description = "topic:NAME, group:NAME, transaction:ID or cluster; NAME* for all that begin so.")
+            description =
+                    "topic:NAME, group:NAME, transaction:ID, token:ID, user:NAME or cluster; NAME* for all that begin so.")
     private Target target;
 
     @Option(names = "--deny", description = "Deny the operation, whatever other rules allow.")

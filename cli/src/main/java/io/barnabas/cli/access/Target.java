@@ -10,7 +10,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /**
  * The resources that an access rule applies to, as people write them: {@code topic:orders}, {@code group:billing-*},
- * {@code transaction:ID}, {@code cluster}, or a topic's bare name.
+ * {@code transaction:ID}, {@code token:ID}, {@code user:NAME}, {@code cluster}, or a topic's bare name.
  *
  * @param pattern the same in Kafka's terms
  */
@@ -21,6 +21,8 @@ record Target(ResourcePattern pattern) {
     private static final Map<String, ResourceType> TYPES = new TreeMap<>(Map.of(
             "topic", ResourceType.TOPIC,
             "group", ResourceType.GROUP,
+            "token", ResourceType.DELEGATION_TOKEN,
+            "user", ResourceType.USER,
             "transaction", ResourceType.TRANSACTIONAL_ID));
 
     static Target parse(String text) {
@@ -31,10 +33,11 @@ record Target(ResourcePattern pattern) {
         ResourceType type = colon < 0 ? ResourceType.TOPIC : TYPES.get(text.substring(0, colon));
         String name = text.substring(colon + 1);
         if (type == null || name.isEmpty()) {
-            throw new TypeConversionException(
-                    "'" + text + "' is none of topic:NAME, group:NAME, transaction:ID and cluster");
+            throw new TypeConversionException("'" + text
+                    + "' is none of topic:NAME, group:NAME, transaction:ID, token:ID, user:NAME and cluster");
         }
-        return of(type, name);
+        // Kafka names a user as a resource by the principal.
+        return of(type, type == ResourceType.USER && !name.equals(ALL) ? Rules.principal(name) : name);
     }
 
     /** Returns the resource of that name; when the name ends with a star, all whose names begin with the rest. */

@@ -1,6 +1,7 @@
 package io.barnabas.metadata.rules;
 
 import io.barnabas.metadata.rules.access.AccessRule;
+import io.barnabas.metadata.rules.access.DelegationToken;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.codec.Tag;
 import io.barnabas.metadata.rules.group.GroupRecord;
@@ -311,6 +312,27 @@ public sealed interface MetadataCommand {
             @Tag(1) String user,
             @Tag(2) String mechanism,
             @Tag(3) Optional<String> proof) {}
+
+    /** Adds a delegation token. Refused when the cluster, or the token's requester, has too many. */
+    @Tag(40)
+    record CreateDelegationToken(@Tag(1) DelegationToken token) implements MetadataCommand {}
+
+    /**
+     * Renews or expires a delegation token on behalf of a principal.
+     *
+     * @param nowMs the proposer's time
+     * @param periodMs how long the token stays valid from now on; negative to remove it
+     */
+    @Tag(41)
+    record SetDelegationTokenExpiry(
+            @Tag(1) String id,
+            @Tag(2) String principal,
+            @Tag(3) long nowMs,
+            @Tag(4) long periodMs) implements MetadataCommand {}
+
+    /** Removes the delegation tokens that have expired by the proposer's time. */
+    @Tag(42)
+    record RemoveExpiredDelegationTokens(@Tag(1) long nowMs) implements MetadataCommand {}
 
     /** Sets and removes quotas. */
     @Tag(18)

@@ -62,6 +62,10 @@ public final class MetadataRules {
             case MetadataCommand.AppendGroupRecords append -> appendGroupRecords(image, append);
             case MetadataCommand.ChangeAccessRules change -> changeAccessRules(image, change);
             case MetadataCommand.ChangeUsers change -> changeUsers(image, change);
+            case MetadataCommand.CreateDelegationToken create -> DelegationTokenRules.create(image, create.token());
+            case MetadataCommand.SetDelegationTokenExpiry set -> DelegationTokenRules.setExpiry(image, set);
+            case MetadataCommand.RemoveExpiredDelegationTokens remove ->
+                DelegationTokenRules.removeExpired(image, remove.nowMs());
             case MetadataCommand.ChangeQuotas change -> changeQuotas(image, change);
         };
         return switch (outcome) {

@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules;
 
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange.Kind;
 import io.barnabas.metadata.rules.access.AccessRule;
+import io.barnabas.metadata.rules.access.DelegationToken;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.access.RandomAccessRules;
 import io.barnabas.metadata.rules.group.RandomRecords;
@@ -36,7 +37,7 @@ public final class RandomCommands {
 
     /** The next command; {@code image} lends it ids, names and epochs that exist. */
     public MetadataCommand next(MetadataImage image) {
-        return switch (random.nextInt(29)) {
+        return switch (random.nextInt(32)) {
             case 0 ->
                 new MetadataCommand.InitClusterAtLevel(
                         random.nextInt(4) == 0 ? text() : CLUSTER, random.nextInt(1, FeatureLevels.NEWEST + 1));
@@ -74,6 +75,13 @@ public final class RandomCommands {
                 new MetadataCommand.ChangeUsers(List.of(
                         new MetadataCommand.UserChange(text(), "SCRAM-SHA-256", maybe(text())),
                         new MetadataCommand.UserChange(text(), text(), maybe(text()))));
+            case 29 ->
+                new MetadataCommand.CreateDelegationToken(new DelegationToken(
+                        "t" + node(), text(), "User:anna", text(), List.of(text()), 0, random.nextInt(100), 100));
+            case 30 ->
+                new MetadataCommand.SetDelegationTokenExpiry(
+                        "t" + node(), "User:anna", random.nextInt(100), random.nextInt(-20, 100));
+            case 31 -> new MetadataCommand.RemoveExpiredDelegationTokens(random.nextInt(100));
             case 26 ->
                 new MetadataCommand.ChangeQuotas(List.of(new MetadataCommand.QuotaChange(
                         new QuotaEntity(Map.of("user", maybe(text()), "client-id", maybe(text()))),

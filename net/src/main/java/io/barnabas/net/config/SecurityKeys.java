@@ -108,6 +108,19 @@ public final class SecurityKeys {
             LOGINS.add("sasl.oauthbearer.clock.skew.seconds", integer(0, 3_600), 30, """
             Largest difference between the clocks of the issuer and the node.""");
 
+    public static final Setting<String> DELEGATION_SECRET = LOGINS.optional("delegation.token.secret.key", password(), "", """
+            Key from which the passwords of delegation tokens are derived: a long random text, the same on all nodes. Another
+            key invalidates all tokens. Not set or empty: no delegation tokens.""");
+    public static final Setting<Long> DELEGATION_MAX_LIFETIME_MS =
+            LOGINS.add("delegation.token.max.lifetime.ms", longInteger(1), 604_800_000, """
+            Age beyond which a delegation token cannot be renewed.""");
+    public static final Setting<Long> DELEGATION_EXPIRY_MS =
+            LOGINS.add("delegation.token.expiry.time.ms", longInteger(1), 86_400_000, """
+            Time for which a delegation token is valid after its creation or a renewal.""");
+    public static final Setting<Long> DELEGATION_CHECK_MS =
+            LOGINS.add("delegation.token.expiry.check.interval.ms", longInteger(1), 3_600_000, """
+            Time between two removals of expired delegation tokens. Logins are refused from the moment of expiry.""");
+
     static final SettingTable ACCESS = new SettingTable("Authorization", "");
 
     private static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";

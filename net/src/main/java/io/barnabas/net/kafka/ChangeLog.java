@@ -34,6 +34,9 @@ final class ChangeLog {
             ApiKeys.DELETE_ACLS,
             ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
             ApiKeys.ALTER_CLIENT_QUOTAS,
+            ApiKeys.CREATE_DELEGATION_TOKEN,
+            ApiKeys.RENEW_DELEGATION_TOKEN,
+            ApiKeys.EXPIRE_DELEGATION_TOKEN,
             ApiKeys.DELETE_GROUPS,
             ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
             ApiKeys.DELETE_SHARE_GROUP_OFFSETS);
@@ -41,7 +44,7 @@ final class ChangeLog {
     /** Replaces secrets. Clients can send any setting name, also one that the node refuses. */
     private static final String SECRET = "(secret)";
 
-    private static final List<String> PROOFS = List.of("salt", "saltedPassword");
+    private static final List<String> PROOFS = List.of("salt", "saltedPassword", "hmac");
 
     private ChangeLog() {}
 
@@ -69,7 +72,7 @@ final class ChangeLog {
                 refusals.isEmpty() ? "" : ", refused: " + String.join(", ", refusals));
     }
 
-    /** Replaces salted passwords, and the values of settings whose names say that they are secret. */
+    /** Replaces salted passwords, the HMACs of tokens, and the values of settings whose names say that they are secret. */
     static JsonNode withoutSecrets(JsonNode message) {
         if (message instanceof ObjectNode object) {
             PROOFS.stream().filter(object::has).forEach(name -> object.put(name, SECRET));

@@ -11,6 +11,7 @@ import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.authenticator.SaslInternalConfigs;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class Login {
 
     private static final int LONGEST_NAME = 100;
+
+    /** The longest session of a token, so that its end can be counted in nanoseconds. */
+    private static final Duration LONGEST_SESSION = Duration.ofDays(3_650);
 
     private final Optional<Mechanisms> mechanisms;
     private volatile State state;
@@ -48,8 +52,9 @@ public final class Login {
          *
          * @param mechanism the SASL mechanism; empty when the principal comes from the connection itself
          * @param untilNs when the session expires, in the time of {@link System#nanoTime}; empty for never
+         * @param delegated whether the client has logged in with a delegation token
          */
-        record Known(Supplier<String> principal, String mechanism, Optional<Long> untilNs) implements State {}
+        record Known(Supplier<String> principal, String mechanism, Optional<Long> untilNs, boolean delegated) implements State {}
 
         /** The client has failed to authenticate. */
         record Refused() implements State {}
@@ -70,7 +75,7 @@ public final class Login {
 
     /** The login of a connection whose client need not authenticate, or has done so by a certificate. */
     public static Login known(Supplier<String> principal) {
-        return new Login(Optional.empty(), new State.Known(principal, "", Optional.empty()));
+        return new Login(Optional.empty(), new State.Known(principal, "", Optional.empty(), false));
     }
 
     /** The login of a connection whose client has to authenticate. */
@@ -105,10 +110,16 @@ public final class Login {
         return state instanceof State.Known known ? known.principal().get() : ListenerTls.ANONYMOUS;
     }
 
+    /** The principal, if the client has proven it by credentials of its own: not anonymous, and not by a delegation token. */
+    public Optional<String> ownPrincipal() {
+        return state instanceof State.Known known && !known.delegated()
+                ? Optional.of(known.principal().get()).filter(name -> !name.equals(ListenerTls.ANONYMOUS))
+                : Optional.empty();
+    }
+
     /** The user name that the client claims, on one line for the log; empty while it has not named one. */
     public String claimed() {
-        String name = claimed.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
-        return name.length() <= LONGEST_NAME ? name : name.substring(0, LONGEST_NAME) + "...";
+        return LoginAudit.oneLine(claimed, LONGEST_NAME);
     }
 
     /** Whether a user of the claimed name exists. */
@@ -174,11 +185,14 @@ public final class Login {
                 && !proving.before().get().principal().get().equals(principal)) {
             throw refused("a client that logs in again must be the same user", null);
         }
+        boolean delegated = proving.server().getNegotiatedProperty(ScramLoginModule.TOKEN_AUTH_CONFIG) instanceof String flag
+                && Boolean.parseBoolean(flag);
         Duration session = session(proving.server());
         state = new State.Known(
                 () -> principal,
                 proving.mechanism(),
-                session.isZero() ? Optional.empty() : Optional.of(System.nanoTime() + session.toNanos()));
+                session.isZero() ? Optional.empty() : Optional.of(System.nanoTime() + session.toNanos()),
+ delegated);
         return session;
     }
 
@@ -187,7 +201,7 @@ public final class Login {
         long longest = mechanisms.orElseThrow().longestSession().toMillis();
         if (server.getNegotiatedProperty(SaslInternalConfigs.CREDENTIAL_LIFETIME_MS_SASL_NEGOTIATED_PROPERTY_KEY)
                 instanceof Long expiresMs) {
-            long left = Math.max(1, expiresMs - System.currentTimeMillis());
+            long left = Math.clamp(expiresMs - System.currentTimeMillis(), 1, LONGEST_SESSION.toMillis());
             return Duration.ofMillis(longest == 0 ? left : Math.min(left, longest));
         }
         return Duration.ofMillis(longest);

@@ -13,6 +13,8 @@ public final class LoginAudit {
 
     private static final RefusalLog LOG = new RefusalLog(LoggerFactory.getLogger("io.barnabas.audit"), Level.INFO);
 
+    private static final int LONGEST_EXPLANATION = 300;
+
     private LoginAudit() {}
 
     /** Logs a failed login. */
@@ -21,6 +23,22 @@ public final class LoginAudit {
         LOG.refused(
                 login.claimsUser() ? "logins of '" + login.claimed() + "' refused" : "logins refused",
                 remote,
-                who + " from " + remote.getAddress().getHostAddress() + " refused: " + reason.getMessage());
+                who + " from " + remote.getAddress().getHostAddress() + " refused: " + reason.getMessage() + explanation(reason));
+    }
+
+    /** Returns the cause for operators, if one is known to have no secrets. Others may quote what the client has sent. */
+    private static String explanation(LoginFailedException reason) {
+        for (Throwable cause = reason; cause != null; cause = cause.getCause()) {
+            if (cause instanceof ExplainedSaslException) {
+                return ": " + oneLine(String.valueOf(cause.getMessage()), LONGEST_EXPLANATION);
+            }
+        }
+        return "";
+    }
+
+    /** Returns text that a client may have chosen, shortened and without control characters. */
+    static String oneLine(String text, int longest) {
+        String line = text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+        return line.length() <= longest ? line : line.substring(0, longest) + "...";
     }
 }

@@ -28,6 +28,7 @@ public final class Mechanisms {
     private final Settings settings;
     private final Passwords passwords;
     private final Optional<Tokens> tokens;
+    private final DelegationTokens delegationTokens;
 
     /**
      * The SASL settings of a listener.
@@ -47,7 +48,13 @@ public final class Mechanisms {
 
     /** @param users SCRAM credentials, by user name and mechanism */
     public Mechanisms(Settings settings, Supplier<? extends Map<String, Map<String, String>>> users) {
+        this(settings, users, DelegationTokens.DISABLED);
+    }
+
+    /** Creates mechanisms that accept more than users' passwords and OAuth tokens. */
+    public Mechanisms(Settings settings, Supplier<? extends Map<String, Map<String, String>>> users, DelegationTokens delegationTokens) {
         this.settings = settings;
+        this.delegationTokens = delegationTokens;
         this.passwords = new Passwords(users);
         this.tokens = settings.tokens().map(Tokens::new);
     }
@@ -89,7 +96,7 @@ public final class Mechanisms {
             default -> {
                 ScramMechanism scram = ScramMechanism.forMechanismName(mechanism);
                 try {
-                    yield new ScramSaslServer(scram, Map.of(), passwords.forScram(scram, claimed));
+                    yield new ScramSaslServer(scram, Map.of(), passwords.forScram(scram, delegationTokens, claimed));
                 } catch (java.security.NoSuchAlgorithmException e) {
                     throw new SaslException("this Java has no " + mechanism, e);
                 }

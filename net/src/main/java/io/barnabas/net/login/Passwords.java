@@ -17,6 +17,7 @@ import org.apache.kafka.common.security.scram.ScramCredentialCallback;
 import org.apache.kafka.common.security.scram.internals.ScramCredentialUtils;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.apache.kafka.common.security.token.delegation.internals.DelegationTokenCredentialCallback;
 
 /**
  * Checks passwords against the SCRAM credentials in the metadata. For an unknown user name the exchange goes on as for any
@@ -36,12 +37,14 @@ final class Passwords {
     }
 
     /** Returns the callback handler of a SCRAM exchange. */
-    CallbackHandler forScram(ScramMechanism mechanism, Consumer<String> claimed) {
+    CallbackHandler forScram(ScramMechanism mechanism, DelegationTokens tokens, Consumer<String> claimed) {
         return questions -> {
             String name = name(questions);
             claimed.accept(name);
             for (Callback question : questions) {
-                if (question instanceof ScramCredentialCallback credential) {
+                if (question instanceof DelegationTokenCredentialCallback token) {
+                    tokens.answer(token, name, mechanism);
+                } else if (question instanceof ScramCredentialCallback credential) {
                     credential.scramCredential(proof(name, mechanism).orElseGet(() -> decoys().of(name, mechanism)));
                 }
             }

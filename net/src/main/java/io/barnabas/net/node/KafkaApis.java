@@ -49,10 +49,14 @@ import io.barnabas.net.kafka.handler.record.ProduceHandler;
 import io.barnabas.net.kafka.handler.security.AlterClientQuotasHandler;
 import io.barnabas.net.kafka.handler.security.AlterUserScramCredentialsHandler;
 import io.barnabas.net.kafka.handler.security.CreateAclsHandler;
+import io.barnabas.net.kafka.handler.security.CreateDelegationTokenHandler;
 import io.barnabas.net.kafka.handler.security.DeleteAclsHandler;
 import io.barnabas.net.kafka.handler.security.DescribeAclsHandler;
 import io.barnabas.net.kafka.handler.security.DescribeClientQuotasHandler;
+import io.barnabas.net.kafka.handler.security.DescribeDelegationTokenHandler;
 import io.barnabas.net.kafka.handler.security.DescribeUserScramCredentialsHandler;
+import io.barnabas.net.kafka.handler.security.ExpireDelegationTokenHandler;
+import io.barnabas.net.kafka.handler.security.RenewDelegationTokenHandler;
 import io.barnabas.net.kafka.handler.security.SaslAuthenticateHandler;
 import io.barnabas.net.kafka.handler.security.SaslHandshakeHandler;
 import io.barnabas.net.kafka.handler.share.ShareAcknowledgeHandler;
@@ -278,7 +282,7 @@ public final class KafkaApis {
         return new ApiTable(served);
     }
 
-    /** The APIs of access rules, users and quotas. */
+    /** The APIs of access rules, users, delegation tokens and quotas. */
     private static List<Api<?, ?>> ofSecurity(Broker broker) {
         return List.of(
                 longApi(ApiKeys.DESCRIBE_ACLS, 1, 3, Gate.cluster(Operation.DESCRIBE), new DescribeAclsHandler(broker)),
@@ -296,6 +300,15 @@ public final class KafkaApis {
                         0,
                         Gate.cluster(Operation.ALTER),
                         new AlterUserScramCredentialsHandler(broker)),
+                longApi(ApiKeys.CREATE_DELEGATION_TOKEN, 1, 3, Gate.open(), new CreateDelegationTokenHandler(broker)),
+                longApi(ApiKeys.RENEW_DELEGATION_TOKEN, 1, 2, Gate.open(), new RenewDelegationTokenHandler(broker)),
+                longApi(ApiKeys.EXPIRE_DELEGATION_TOKEN, 1, 2, Gate.open(), new ExpireDelegationTokenHandler(broker)),
+                longApi(
+                        ApiKeys.DESCRIBE_DELEGATION_TOKEN,
+                        1,
+                        3,
+                        Gate.open(),
+                        new DescribeDelegationTokenHandler(broker)),
                 longApi(
                         ApiKeys.DESCRIBE_CLIENT_QUOTAS,
                         0,

@@ -425,6 +425,7 @@ public final class Node implements AutoCloseable {
         List<ScheduledFuture<?>> duties = Stream.of(
                         reports.start(config.heartbeatInterval()),
                         new CaughtUpReport(config.nodeId(), incarnation, quorum, host, control).duty(),
+                        ClientSecurity.tokenExpiry(config, quorum),
                         isr.duty())
                 .<ScheduledFuture<?>>map(duty -> duty.repeatOn(control))
                 .toList();
@@ -469,9 +470,7 @@ public final class Node implements AutoCloseable {
         stopSteps.add("the event loops", loops::close);
         ApiTable apis = KafkaApis.of(broker, loops.logins());
         peers.complete(new PeerRequests.Answers(apis, loops, memory.clients(), access));
-        Mechanisms mechanisms = new Mechanisms(
-                config.clients().logins(),
-                () -> broker.quorum().image().security().users());
+        Mechanisms mechanisms = ClientSecurity.mechanisms(config, broker.quorum());
         ClientQuotas quotas = ClientSecurity.quotas(config, broker.quorum());
         List<KafkaListener> listeners = new ArrayList<>();
         for (ProtectedListener listener : config.listeners()) {

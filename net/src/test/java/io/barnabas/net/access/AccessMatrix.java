@@ -46,10 +46,17 @@ final class AccessMatrix {
     private static final String TOPIC = "orders";
     private static final String NOTHING = "otherwise";
 
-    /** Those of a login, what Kafka's brokers do not answer but its controllers, and what they answer with a plugin only. */
+    /**
+     * Those of a login or that need one, what Kafka's brokers do not answer but its controllers, and what they answer with a
+     * plugin only.
+     */
     private static final Set<ApiKeys> NOT_ASKED = EnumSet.of(
             ApiKeys.SASL_AUTHENTICATE,
             ApiKeys.SASL_HANDSHAKE,
+            ApiKeys.CREATE_DELEGATION_TOKEN,
+            ApiKeys.RENEW_DELEGATION_TOKEN,
+            ApiKeys.EXPIRE_DELEGATION_TOKEN,
+            ApiKeys.DESCRIBE_DELEGATION_TOKEN,
             ApiKeys.END_QUORUM_EPOCH,
             ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
             ApiKeys.PUSH_TELEMETRY);

@@ -38,6 +38,7 @@ public final class Caller implements AutoCloseable {
     private final MemoryShare memory = new MemoryShare("tests", 1);
 
     private Access access = Access.OPEN;
+    private String principal = ListenerTls.ANONYMOUS;
 
     public Caller(String listener) {
         this.listener = listener;
@@ -46,6 +47,11 @@ public final class Caller implements AutoCloseable {
     /** From now on it may do no more than that. */
     public void mayOnly(Access allowed) {
         access = allowed;
+    }
+
+    /** Sets the client's principal. */
+    public void logIn(String name) {
+        principal = name;
     }
 
     public Caller() {
@@ -72,7 +78,7 @@ public final class Caller implements AutoCloseable {
                 asked.add(key),
                 listener,
                 new InetSocketAddress("127.0.0.1", 1),
-                Login.known(() -> ListenerTls.ANONYMOUS),
+                Login.known(() -> principal),
                 access,
                 new MutationQuota(ClientQuotas.NONE),
                 loop,
