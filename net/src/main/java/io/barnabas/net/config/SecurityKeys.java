@@ -8,6 +8,7 @@ import static io.barnabas.net.config.ValueType.password;
 import static io.barnabas.net.config.ValueType.text;
 import static io.barnabas.net.config.ValueType.word;
 
+import io.barnabas.net.login.Kerberos;
 import io.barnabas.net.login.Mechanisms;
 import java.net.URI;
 import java.util.List;
@@ -80,10 +81,10 @@ public final class SecurityKeys {
 
     public static final Setting<List<String>> MECHANISMS = LOGINS.add(
             "sasl.enabled.mechanisms",
-            listOf("SCRAM-SHA-256, SCRAM-SHA-512, PLAIN or OAUTHBEARER", Mechanisms.ALL::contains),
+            listOf("SCRAM-SHA-256, SCRAM-SHA-512, PLAIN, OAUTHBEARER or GSSAPI", Mechanisms.ALL::contains),
             "SCRAM-SHA-256,SCRAM-SHA-512",
             """
-            Mechanisms by which clients log in. Kafka's default is GSSAPI, which is not served.""");
+            Mechanisms by which clients log in. Kafka's default is GSSAPI (Kerberos).""");
     public static final Setting<Long> MAX_REAUTH_MS = LOGINS.add("connections.max.reauth.ms", longInteger(0), 0, """
             Time after which a client logs in again on the same connection (KIP-368); 0 for never.""");
     public static final Setting<Integer> FAILURE_DELAY_MS =
@@ -108,7 +109,23 @@ public final class SecurityKeys {
             LOGINS.add("sasl.oauthbearer.clock.skew.seconds", integer(0, 3_600), 30, """
             Largest difference between the clocks of the issuer and the node.""");
 
-    public static final Setting<String> DELEGATION_SECRET = LOGINS.optional("delegation.token.secret.key", password(), "", """
+    public static final Setting<String> KERBEROS_JAAS = LOGINS.optional("sasl.jaas.config", password(), "", """
+            JAAS entry of Krb5LoginModule with the node's keyTab and principal, for GSSAPI only. Kafka's
+            listener.name.NAME.gssapi.sasl.jaas.config is understood too, and holds for all listeners. Not set: the entry
+            KafkaServer of the JVM's JAAS file.""");
+    public static final Setting<String> KERBEROS_SERVICE =
+            LOGINS.add("sasl.kerberos.service.name", text("any text", name -> true), "kafka", """
+            Service that Kerberos tickets must be for, when the JAAS entry accepts every principal of its keytab.""");
+    public static final Setting<List<String>> KERBEROS_RULES = LOGINS.add(
+            "sasl.kerberos.principal.to.local.rules",
+            listOf("DEFAULT or a RULE as in Kafka", Kerberos::isRule),
+            "DEFAULT",
+            """
+            Rules that turn a Kerberos principal into a user name; the first that fits counts. DEFAULT is the first part of a
+            principal of the default realm.""");
+
+    public static final Setting<String> DELEGATION_SECRET =
+            LOGINS.optional("delegation.token.secret.key", password(), "", """
             Key from which the passwords of delegation tokens are derived: a long random text, the same on all nodes. Another
             key invalidates all tokens. Not set or empty: no delegation tokens.""");
     public static final Setting<Long> DELEGATION_MAX_LIFETIME_MS =

@@ -37,6 +37,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     private int length;
     private @Nullable Incoming frame;
     private MemoryShare.@Nullable Wish wish;
+    private boolean allowsEmpty;
     private boolean paused;
     private boolean draining;
     private boolean ended;
@@ -51,6 +52,11 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
     /** Sets the length of the largest frame from now on. */
     public void limit(int bytes) {
         limit = bytes;
+    }
+
+    /** Sets whether frames without bytes are passed on, or refused as they are at first. */
+    public void allowEmpty(boolean allowed) {
+        allowsEmpty = allowed;
     }
 
     /** Begins no new frame until {@link #resume}. A frame that has begun still arrives. */
@@ -138,6 +144,11 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
         length = length << 8 | in.readUnsignedByte();
         lengthRead++;
         if (lengthRead < LENGTH_BYTES) {
+            return true;
+        }
+        if (length == 0 && allowsEmpty) {
+            lengthRead = 0;
+            context().fireChannelRead(new ArrivedFrame(new byte[0], new HeldMemory(memory.laneFor(0), 0)));
             return true;
         }
         if (length < 1 || length > limit) {

@@ -359,8 +359,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void regulate(ChannelHandlerContext channel) {
+        // A bare token of GSSAPI may be empty, and only its outcome tells whether the next frame is a token or a
+        // request.
+        boolean bare = login.takesBareTokens();
+        frames.allowEmpty(bare);
         if (!isSilent()
-                && orderer.pending() < MAX_PENDING_REQUESTS
+                && orderer.pending() < (bare ? 1 : MAX_PENDING_REQUESTS)
                 && pendingBytes < memory.forOneConnection()
                 && channel.channel().isWritable()) {
             frames.resume();

@@ -54,7 +54,8 @@ public final class Login {
          * @param untilNs when the session expires, in the time of {@link System#nanoTime}; empty for never
          * @param delegated whether the client has logged in with a delegation token
          */
-        record Known(Supplier<String> principal, String mechanism, Optional<Long> untilNs, boolean delegated) implements State {}
+        record Known(Supplier<String> principal, String mechanism, Optional<Long> untilNs, boolean delegated)
+                implements State {}
 
         /** The client has failed to authenticate. */
         record Refused() implements State {}
@@ -65,8 +66,9 @@ public final class Login {
      *
      * @param token the next token for the client
      * @param session how long the session lasts that this step has begun; zero for no end
+     * @param silent whether the client expects no answer, as after the last bare token of GSSAPI
      */
-    public record Step(byte[] token, Duration session) {}
+    public record Step(byte[] token, Duration session, boolean silent) {}
 
     private Login(Optional<Mechanisms> mechanisms, State state) {
         this.mechanisms = mechanisms;
@@ -169,13 +171,17 @@ public final class Login {
         try {
             // Pipelined steps run on several threads, and a SaslServer must not mix the names and credentials of two.
             synchronized (proving.server()) {
-            byte[] challenge = proving.server().evaluateResponse(token);
-            return new Step(
-                    challenge == null ? new byte[0] : challenge,
-                    proving.server().isComplete() ? proven(proving) : Duration.ZERO);
+                byte[] challenge = proving.server().evaluateResponse(token);
+                return new Step(
+                        challenge == null ? new byte[0] : challenge,
+                        proving.server().isComplete() ? proven(proving) : Duration.ZERO,
+                        challenge == null && proving.bare());
             }
         } catch (SaslException | SaslAuthenticationException e) {
-            throw refused("user, password or token is wrong (" + proving.mechanism() + ")", e);
+            String what = proving.mechanism().equals(Mechanisms.GSSAPI)
+                    ? "the Kerberos ticket is not accepted; the node's log says why"
+                    : "user, password or token is wrong";
+            throw refused(what + " (" + proving.mechanism() + ")", e);
         }
     }
 
@@ -185,14 +191,15 @@ public final class Login {
                 && !proving.before().get().principal().get().equals(principal)) {
             throw refused("a client that logs in again must be the same user", null);
         }
-        boolean delegated = proving.server().getNegotiatedProperty(ScramLoginModule.TOKEN_AUTH_CONFIG) instanceof String flag
-                && Boolean.parseBoolean(flag);
+        boolean delegated =
+                proving.server().getNegotiatedProperty(ScramLoginModule.TOKEN_AUTH_CONFIG) instanceof String flag
+                        && Boolean.parseBoolean(flag);
         Duration session = session(proving.server());
         state = new State.Known(
                 () -> principal,
                 proving.mechanism(),
                 session.isZero() ? Optional.empty() : Optional.of(System.nanoTime() + session.toNanos()),
- delegated);
+                delegated);
         return session;
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.net.login;
 
 import io.barnabas.net.RefusalLog;
 import java.net.InetSocketAddress;
+import org.ietf.jgss.GSSException;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -23,13 +24,14 @@ public final class LoginAudit {
         LOG.refused(
                 login.claimsUser() ? "logins of '" + login.claimed() + "' refused" : "logins refused",
                 remote,
-                who + " from " + remote.getAddress().getHostAddress() + " refused: " + reason.getMessage() + explanation(reason));
+                who + " from " + remote.getAddress().getHostAddress() + " refused: " + reason.getMessage()
+                        + explanation(reason));
     }
 
     /** Returns the cause for operators, if one is known to have no secrets. Others may quote what the client has sent. */
     private static String explanation(LoginFailedException reason) {
         for (Throwable cause = reason; cause != null; cause = cause.getCause()) {
-            if (cause instanceof ExplainedSaslException) {
+            if (cause instanceof ExplainedSaslException || cause instanceof GSSException) {
                 return ": " + oneLine(String.valueOf(cause.getMessage()), LONGEST_EXPLANATION);
             }
         }

@@ -21,14 +21,16 @@ public final class Mechanisms {
 
     public static final String PLAIN = "PLAIN";
     public static final String OAUTHBEARER = "OAUTHBEARER";
+    public static final String GSSAPI = "GSSAPI";
 
     /** All mechanisms that this node knows. */
-    public static final Set<String> ALL = Set.of("SCRAM-SHA-256", "SCRAM-SHA-512", PLAIN, OAUTHBEARER);
+    public static final Set<String> ALL = Set.of("SCRAM-SHA-256", "SCRAM-SHA-512", PLAIN, OAUTHBEARER, GSSAPI);
 
     private final Settings settings;
     private final Passwords passwords;
     private final Optional<Tokens> tokens;
     private final DelegationTokens delegationTokens;
+    private final Optional<Kerberos> kerberos;
 
     /**
      * The SASL settings of a listener.
@@ -48,13 +50,18 @@ public final class Mechanisms {
 
     /** @param users SCRAM credentials, by user name and mechanism */
     public Mechanisms(Settings settings, Supplier<? extends Map<String, Map<String, String>>> users) {
-        this(settings, users, DelegationTokens.DISABLED);
+        this(settings, users, DelegationTokens.DISABLED, Optional.empty());
     }
 
-    /** Creates mechanisms that accept more than users' passwords and OAuth tokens. */
-    public Mechanisms(Settings settings, Supplier<? extends Map<String, Map<String, String>>> users, DelegationTokens delegationTokens) {
+    /** Creates mechanisms that also accept delegation tokens and Kerberos tickets. */
+    public Mechanisms(
+            Settings settings,
+            Supplier<? extends Map<String, Map<String, String>>> users,
+            DelegationTokens delegationTokens,
+            Optional<Kerberos> kerberos) {
         this.settings = settings;
         this.delegationTokens = delegationTokens;
+        this.kerberos = kerberos;
         this.passwords = new Passwords(users);
         this.tokens = settings.tokens().map(Tokens::new);
     }
@@ -89,6 +96,9 @@ public final class Mechanisms {
     SaslServer begin(String mechanism, Consumer<String> claimed) throws SaslException {
         return switch (mechanism) {
             case PLAIN -> new PlainSaslServer(questions -> passwords.checkPlain(questions, claimed));
+            case GSSAPI ->
+                kerberos.orElseThrow(() -> new SaslException("no keytab is set"))
+                        .begin(claimed);
             case OAUTHBEARER -> {
                 Tokens checks = tokens.orElseThrow(() -> new SaslException("no issuer of tokens is set"));
                 yield new OAuthBearerSaslServer((Answers) checks::check);

@@ -1,4 +1,7 @@
-/** Authentication of clients by SASL: with passwords, whose SCRAM credentials are in the metadata, or with signed tokens. */
+/**
+ * Authentication of clients by SASL: with passwords, whose SCRAM credentials are in the metadata, with signed tokens,
+ * delegation tokens or Kerberos tickets.
+ */
 @NullMarked
 package io.barnabas.net.login;
 

@@ -5,10 +5,13 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.SecurityKeys;
 import io.barnabas.net.login.DelegationTokens;
+import io.barnabas.net.login.Kerberos;
 import io.barnabas.net.login.Mechanisms;
 import io.barnabas.net.quota.ClientQuotas;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Assembles the parts that check a node's clients, from its settings and the metadata. */
@@ -18,20 +21,27 @@ final class ClientSecurity {
 
     private ClientSecurity() {}
 
-    static Mechanisms mechanisms(NodeConfig config, MetadataQuorum quorum) {
+    static Mechanisms mechanisms(NodeConfig config, MetadataQuorum quorum) throws IOException {
         DelegationTokens tokens = new DelegationTokens(
                 SecurityKeys.DELEGATION_SECRET.find(config.broker().explicit()).orElse(""),
                 () -> quorum.image().security().tokens());
-        return new Mechanisms(config.clients().logins(), () -> quorum.image().security().users(), tokens);
+        Optional<Kerberos.Settings> kerberos = config.clients().kerberos();
+        return new Mechanisms(
+                config.clients().logins(),
+                () -> quorum.image().security().users(),
+                tokens,
+                kerberos.isPresent() ? Optional.of(new Kerberos(kerberos.get())) : Optional.empty());
     }
 
     /** The duty to remove expired delegation tokens. After a proposal that fails, the next step finds them again. */
     static Duty tokenExpiry(NodeConfig config, MetadataQuorum quorum) {
-        long pauseMs = Math.min(SecurityKeys.DELEGATION_CHECK_MS.in(config.broker().explicit()), LONGEST_PAUSE.toMillis());
+        long pauseMs =
+                Math.min(SecurityKeys.DELEGATION_CHECK_MS.in(config.broker().explicit()), LONGEST_PAUSE.toMillis());
         AtomicBoolean proposing = new AtomicBoolean();
         return new Duty("removing expired delegation tokens", Duration.ofMillis(pauseMs), () -> {
             long nowMs = System.currentTimeMillis();
-            boolean due = quorum.image().security().tokens().values().stream().anyMatch(token -> token.isExpired(nowMs));
+            boolean due =
+                    quorum.image().security().tokens().values().stream().anyMatch(token -> token.isExpired(nowMs));
             // The leader alone, so that a node that starts with a wrong clock removes nothing.
             if (due && quorum.status().leader() == config.nodeId() && proposing.compareAndSet(false, true)) {
                 quorum.propose(new MetadataCommand.RemoveExpiredDelegationTokens(nowMs))

@@ -3,8 +3,10 @@ package io.barnabas.net.node;
 import io.barnabas.net.config.HostPort;
 import io.barnabas.net.config.ListenerAddress;
 import io.barnabas.net.config.NodeKeys;
+import io.barnabas.net.config.SecurityKeys;
 import io.barnabas.net.config.Setting;
 import io.barnabas.net.config.Voter;
+import io.barnabas.net.login.Mechanisms;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,9 +43,10 @@ final class KafkaSettings {
         this.settings = new TreeMap<>(given);
     }
 
-    /** Translates the settings of a Kafka broker, and leaves all others as they are. */
+    /** Translates the settings of a Kafka broker, and of all others only the JAAS entries of listeners. */
     static KafkaSettings of(Map<String, String> given) {
         KafkaSettings translated = new KafkaSettings(given);
+        translated.takeKerberosEntries();
         if (MARKS.stream().anyMatch(given::containsKey)) {
             translated.translate();
         }
@@ -83,6 +86,24 @@ final class KafkaSettings {
                 settings.remove(key);
                 unused.add(key);
             }
+        }
+    }
+
+    /** Takes the listeners' JAAS entries for GSSAPI as the one of the node. */
+    private void takeKerberosEntries() {
+        if (!settings.getOrDefault(SecurityKeys.MECHANISMS.name(), "").contains(Mechanisms.GSSAPI)) {
+            return;
+        }
+        String own = SecurityKeys.KERBEROS_JAAS.name();
+        List<String> keys = settings.keySet().stream()
+                .filter(key -> key.startsWith("listener.name.") && key.endsWith(".gssapi." + own))
+                .toList();
+        Set<String> entries = new HashSet<>();
+        keys.forEach(key -> take(key).ifPresent(entries::add));
+        entries.forEach(entry -> settings.put(own, entry));
+        if (entries.size() > 1) {
+            problems.add(String.join(" and ", keys) + " differ: set " + own
+                    + " for all listeners, with principal=\"*\" and one keytab that has all their principals");
         }
     }
 

@@ -12,6 +12,7 @@ import io.barnabas.net.config.HostPort;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.Voter;
 import io.barnabas.net.kafka.BrokerSettings;
+import io.barnabas.net.login.Kerberos;
 import io.barnabas.net.login.Mechanisms;
 import io.barnabas.net.raft.RaftTls;
 import io.barnabas.net.text.PropertiesText;
@@ -131,6 +132,7 @@ public record NodeConfig(
      * @param certificates {@code ssl.client.auth}
      * @param mappingRules {@code ssl.principal.mapping.rules}
      * @param logins {@code sasl.*}
+     * @param kerberos empty unless a listener offers GSSAPI
      * @param access {@code super.users} and what belongs to it
      */
     public record Clients(
@@ -138,6 +140,7 @@ public record NodeConfig(
             String certificates,
             String mappingRules,
             Mechanisms.Settings logins,
+            Optional<Kerberos.Settings> kerberos,
             AccessControl.Settings access) {}
 
     /**

@@ -100,7 +100,8 @@ final class NodeConfigReader {
                         millis(NodeKeys.CONNECTIONS_MAX_IDLE_MS),
                         get(NodeKeys.NUM_NETWORK_THREADS),
                         get(NodeKeys.SOCKET_REQUEST_MAX_BYTES)),
-                security.clients(),
+                security.clients(
+                        get(NodeKeys.LISTENERS).stream().map(this::withProtocol).toList()),
                 new NodeConfig.Http(
                         get(NodeKeys.HTTP_LISTENER),
                         get(NodeKeys.HTTP_ALLOWED_HOSTS).stream()

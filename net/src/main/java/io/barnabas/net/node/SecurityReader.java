@@ -5,9 +5,11 @@ import io.barnabas.net.config.HostPort;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.SecurityKeys;
 import io.barnabas.net.config.Setting;
+import io.barnabas.net.login.Kerberos;
 import io.barnabas.net.login.Mechanisms;
 import io.barnabas.net.login.Tokens;
 import io.barnabas.net.raft.RaftTls;
+import io.barnabas.net.text.Causes;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,6 +63,12 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
                             + " is missing, without which OAUTHBEARER would take tokens that are not meant for"
                             + " this cluster"));
         }
+        try {
+            kerberos(listeners);
+        } catch (IllegalArgumentException e) {
+            problems.add(
+                    "GSSAPI needs a JAAS entry in " + SecurityKeys.KERBEROS_JAAS.name() + ": " + Causes.message(e));
+        }
         boolean consoleAsksWho = listeners.stream().anyMatch(ProtectedListener::hasLogins)
                 && listeners.stream().anyMatch(ProtectedListener::isEncrypted);
         if (!console.isLoopback() && !consoleAsksWho && !isInsecure()) {
@@ -99,7 +107,7 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
                 : Optional.empty();
     }
 
-    NodeConfig.Clients clients() {
+    NodeConfig.Clients clients(List<ProtectedListener> listeners) {
         Map<String, String> tls = new TreeMap<>();
         NodeKeys.all().values().stream()
                 .filter(key -> key.name().startsWith("ssl."))
@@ -116,6 +124,7 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
                         Duration.ofMillis(get(SecurityKeys.MAX_REAUTH_MS)),
                         Duration.ofMillis(get(SecurityKeys.FAILURE_DELAY_MS)),
                         SecurityKeys.TOKEN_KEYS.find(settings).map(this::tokens)),
+                kerberos(listeners),
                 new AccessControl.Settings(
                         !get(SecurityKeys.AUTHORIZER).isEmpty(),
                         Stream.of(get(SecurityKeys.SUPER_USERS).split(";"))
@@ -123,6 +132,21 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
                                 .filter(user -> !user.isEmpty())
                                 .collect(Collectors.toUnmodifiableSet()),
                         get(SecurityKeys.OPEN_WITHOUT_RULES)));
+    }
+
+    private Optional<Kerberos.Settings> kerberos(List<ProtectedListener> listeners) {
+        if (!get(SecurityKeys.MECHANISMS).contains(Mechanisms.GSSAPI)) {
+            return Optional.empty();
+        }
+        return listeners.stream()
+                .filter(ProtectedListener::hasLogins)
+                .findFirst()
+                .map(listener -> Kerberos.Settings.of(
+                        SecurityKeys.KERBEROS_JAAS.find(settings).filter(entry -> !entry.isEmpty()),
+                        listener.name(),
+                        get(SecurityKeys.KERBEROS_SERVICE),
+                        get(SecurityKeys.KERBEROS_RULES),
+                        path));
     }
 
     private Tokens.Settings tokens(String keys) {

@@ -132,6 +132,15 @@ class NodeConfigTest {
                         Map.entry("sasl.oauthbearer.expected.audience", "(none)"),
                         Map.entry("sasl.oauthbearer.sub.claim.name", "sub"),
                         Map.entry("sasl.oauthbearer.clock.skew.seconds", "30"),
+                        Map.entry("sasl.jaas.config", "(none)"),
+                        Map.entry("sasl.kerberos.service.name", "kafka"),
+                        Map.entry("sasl.kerberos.principal.to.local.rules", "DEFAULT"),
+                        Map.entry("delegation.token.secret.key", "(none)"),
+                        Map.entry("delegation.token.max.lifetime.ms", "604800000"),
+                        Map.entry("delegation.token.expiry.time.ms", "86400000"),
+                        Map.entry("delegation.token.expiry.check.interval.ms", "3600000"),
+                        Map.entry("controller.quota.window.num", "11"),
+                        Map.entry("controller.quota.window.size.seconds", "1"),
                         Map.entry("authorizer.class.name", ""),
                         Map.entry("super.users", ""),
                         Map.entry("allow.everyone.if.no.acl.found", "false"),
@@ -232,7 +241,7 @@ class NodeConfigTest {
             listeners | PLAINTEXT://a:1,PLAINTEXT://b:2 | a name of its own
             listeners | INSIDE://127.0.0.1:9092 | listener.security.protocol.map
             listeners | SSL://127.0.0.1:9092 | ssl.keystore.location
-            sasl.enabled.mechanisms | GSSAPI | SCRAM-SHA-256
+            sasl.enabled.mechanisms | NTLM | SCRAM-SHA-256
             super.users | anna | User:name
             listeners | PLAINTEXT://0.0.0.0:9092 | set advertised.listeners
             advertised.listeners | OTHER://host:9092 | the names of listeners, each once: PLAINTEXT

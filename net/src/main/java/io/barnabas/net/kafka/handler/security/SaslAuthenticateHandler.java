@@ -71,6 +71,10 @@ public final class SaslAuthenticateHandler
         Login login = context.login();
         try {
             Login.Step step = login.goOn(token);
+            if (step.silent()) {
+                answer.complete(null);
+                return;
+            }
             answer.complete(new SaslAuthenticateResponseData()
                     .setAuthBytes(step.token())
                     .setSessionLifetimeMs(step.session().toMillis()));
