@@ -31,6 +31,9 @@ final class GroupKeys {
     private static final byte SHARE_GROUP = 7;
     private static final byte SHARE_MEMBER = 8;
     private static final byte SHARE_HOLDER = 9;
+    private static final byte STREAMS_GROUP = 10;
+    private static final byte STREAMS_TOPOLOGY = 11;
+    private static final byte STREAMS_MEMBER = 12;
 
     private static final byte TRANSACTION = 1;
     private static final byte TRANSACTION_PARTITION = 2;
@@ -183,6 +186,10 @@ final class GroupKeys {
             case GroupRecord.ConsumerMemberRemoved r -> consumerMember(r.group(), r.memberId());
             case GroupRecord.MembershipRemoved r -> group(r.group());
             case GroupRecord.GroupRemoved r -> group(r.group());
+            case GroupRecord.StreamsGroupState r -> membership(r.group(), STREAMS_GROUP, "");
+            case GroupRecord.StreamsTopology r -> membership(r.group(), STREAMS_TOPOLOGY, "");
+            case GroupRecord.StreamsMemberState r -> membership(r.group(), STREAMS_MEMBER, r.memberId());
+            case GroupRecord.StreamsMemberRemoved r -> membership(r.group(), STREAMS_MEMBER, r.memberId());
             case GroupRecord.ShareGroupState r -> membership(r.group(), SHARE_GROUP, "");
             case GroupRecord.ShareMemberState r -> membership(r.group(), SHARE_MEMBER, r.memberId());
             case GroupRecord.ShareMemberRemoved r -> membership(r.group(), SHARE_MEMBER, r.memberId());

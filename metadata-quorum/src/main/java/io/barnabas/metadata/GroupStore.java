@@ -105,6 +105,8 @@ final class GroupStore implements GroupRecords, AutoCloseable {
             case GroupRecord.TargetAssignment value -> put(batch, db, key, value);
             case GroupRecord.CurrentAssignment value -> put(batch, db, key, value);
             case GroupRecord.ResolvedRegex value -> put(batch, db, key, value);
+            case GroupRecord.StreamsMemberRemoved removed -> batch.delete(db.membership(), key);
+            case GroupRecord.OfStreamsGroup value -> put(batch, db, key, value);
             case GroupRecord.ShareGroupState value -> put(batch, db, key, value);
             case GroupRecord.ShareMemberState value -> put(batch, db, key, value);
             case GroupRecord.ShareMemberRemoved removed -> batch.delete(db.membership(), key);

@@ -19,6 +19,9 @@ import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.metadata.rules.access.Security;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupRequest;
+import io.barnabas.metadata.rules.group.streams.StreamsClient;
+import io.barnabas.metadata.rules.group.streams.TaskRole;
+import io.barnabas.metadata.rules.group.streams.Topology;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
@@ -105,6 +108,39 @@ class GoldenMetadataTest {
             new GroupRecord.RegexRemoved("g", "or.*"),
             new GroupRecord.MembershipRemoved("g"),
             new GroupRecord.GroupRemoved("g"));
+    private static final TaskRole ACTIVE = new TaskRole("0", true);
+    private static final Topology.InternalTopic INTERNAL = new Topology.InternalTopic(2, (short) 3, Map.of("a", "b"));
+    private static final Topology.Subtopology SUBTOPOLOGY = new Topology.Subtopology(
+            Set.of("orders"),
+            Map.of("in", INTERNAL),
+            Set.of("out"),
+            Map.of("log", INTERNAL),
+            List.of(Set.of("orders", "in")));
+    private static final List<GroupRecord> STREAMS_RECORDS = List.of(
+            new GroupRecord.StreamsGroupState("g", 4, 3, -5, 6, 1_234, Optional.of("m")),
+            new GroupRecord.StreamsTopology("g", new Topology(1, Map.of("0", SUBTOPOLOGY))),
+            new GroupRecord.StreamsMemberState(
+                    "g",
+                    "m",
+                    new StreamsClient(
+                            "c",
+                            "/h",
+                            Optional.of("i"),
+                            Optional.of("rack"),
+                            Optional.of(20),
+                            Optional.of("p"),
+                            Optional.of(new StreamsClient.Endpoint("h", 80)),
+                            Optional.of(Map.of("zone", "a"))),
+                    new GroupRecord.CurrentTasks(
+                            4,
+                            3,
+                            "Stable",
+                            Map.of(ACTIVE, Set.of(0)),
+                            Map.of(ACTIVE.other(), Set.of(2)),
+                            Map.of(ACTIVE, Map.of(0, 2))),
+                    Map.of(ACTIVE, Set.of(1))),
+            new GroupRecord.StreamsMemberRemoved("g", "m"));
+
     private static final List<TransactionRecord> TRANSACTION_RECORDS = Stream.concat(
                     Arrays.stream(TransactionPhase.values()).map(GoldenMetadataTest::transaction),
                     Stream.of(
@@ -182,6 +218,10 @@ class GoldenMetadataTest {
                 .forEach(of -> commands.put(
                         "AlterConfigs." + of.getClass().getSimpleName(),
                         new MetadataCommand.AlterConfigs(of, Map.of("a", "b"), List.of("c"))));
+        commands.put(
+                "AppendGroupRecords.Streams",
+                new MetadataCommand.AppendGroupRecords(
+                        List.of(new MetadataCommand.ShardRecords(5, 7, STREAMS_RECORDS, List.of()))));
         commands.put("InitCluster.AtLevel", new MetadataCommand.InitClusterAtLevel("cluster", 2));
         commands.put(
                 "RecoverPartition.CanHaveFailed", new MetadataCommand.RecoverPartition(ID, 1, 2, Map.of(3, 7L), true));
@@ -245,7 +285,8 @@ class GoldenMetadataTest {
     void commandsAreAsReleased() throws Exception {
         assertThat(commands().values().stream().<Class<?>>map(MetadataCommand::getClass))
                 .contains(MetadataCommand.class.getPermittedSubclasses());
-        assertThat(GROUP_RECORDS.stream().<Class<?>>map(GroupRecord::getClass))
+        assertThat(Stream.concat(GROUP_RECORDS.stream(), STREAMS_RECORDS.stream())
+                        .<Class<?>>map(GroupRecord::getClass))
                 .contains(leaves(GroupRecord.class).toArray(Class[]::new));
         assertThat(TRANSACTION_RECORDS.stream().<Class<?>>map(TransactionRecord::getClass))
                 .contains(TransactionRecord.class.getPermittedSubclasses());

@@ -48,7 +48,8 @@ class GroupFailoverTest {
             new GroupSettings.Classic(6_000, 1_800_000, 0, Integer.MAX_VALUE),
             GroupSettings.DEFAULT.consumer(),
             GroupSettings.DEFAULT.share(),
-            GroupSettings.DEFAULT.offsets());
+            GroupSettings.DEFAULT.offsets(),
+            GroupSettings.DEFAULT.streams());
 
     @TempDir
     Path directory;
@@ -248,7 +249,8 @@ class GroupFailoverTest {
                 Optional.empty(),
                 generation,
                 Optional.empty(),
-                List.of(new GroupRequest.OffsetToCommit(TOPIC, "topic", 0, offset, -1, "")));
+                List.of(new GroupRequest.OffsetToCommit(TOPIC, "topic", 0, offset, -1, "")),
+                true);
     }
 
     private static GroupRequest read(String group) {

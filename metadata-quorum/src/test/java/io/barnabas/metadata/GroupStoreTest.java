@@ -87,6 +87,10 @@ class GroupStoreTest {
                                 && !List.of("offset", "progress").contains(key.get(1)));
             case GroupRecord.GroupRemoved r ->
                 model.keySet().removeIf(key -> key.get(0).equals(group));
+            case GroupRecord.StreamsGroupState r -> model.put(List.of(group, "streams"), r);
+            case GroupRecord.StreamsTopology r -> model.put(List.of(group, "topology"), r);
+            case GroupRecord.StreamsMemberState r -> model.put(List.of(group, "thread", r.memberId()), r);
+            case GroupRecord.StreamsMemberRemoved r -> model.remove(List.of(group, "thread", r.memberId()));
             case GroupRecord.ShareGroupState r -> model.put(List.of(group, "share"), r);
             case GroupRecord.ShareMemberState r -> model.put(List.of(group, "sharer", r.memberId()), r);
             case GroupRecord.ShareMemberRemoved r -> model.remove(List.of(group, "sharer", r.memberId()));

@@ -39,7 +39,7 @@ final class CopiedGroups {
     void follow(Map<TopicPartition, FollowedPartition> partitions) {
         Set<String> groups = source
                 .get(sourceAdmin
-                        .listGroups(new ListGroupsOptions().withProtocolTypes(Set.of("", "consumer")))
+                        .listGroups(new ListGroupsOptions().withProtocolTypes(Set.of("", "consumer", "streams")))
                         .all())
                 .stream()
                 .map(GroupListing::groupId)

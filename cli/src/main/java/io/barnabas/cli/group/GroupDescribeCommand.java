@@ -20,6 +20,7 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.ShareMemberDescription;
+import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Spec;
         name = "describe",
         description = {
             "Show a group's state and coordinator, its members and the partitions they have.",
+            "Of a Streams group the active and standby tasks, and the topics of each subtopology.",
             "Of a share group also how far it is: the first record that is not done and when it was written, how "
                     + "many are left, and of those that were given out how often, and which member has them now."
         },
@@ -68,6 +70,10 @@ final class GroupDescribeCommand implements Runnable {
                 describeShare(admin);
                 return;
             }
+            if (listing.type().equals(Optional.of(GroupType.STREAMS))) {
+                describeStreams(admin);
+                return;
+            }
             String protocol = listing.protocol();
             Map<String, Object> fields;
             Collection<MemberDescription> members;
@@ -82,6 +88,22 @@ final class GroupDescribeCommand implements Runnable {
             }
             show(fields, Map.of("members", rows(members)));
         }
+    }
+
+    private void describeStreams(Admin admin) {
+        StreamsGroupDescription description = cluster.streamsGroup(admin, group);
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("group", group);
+        fields.put("type", "Streams");
+        fields.put("state", description.groupState().toString());
+        fields.put("coordinator", node(description.coordinator()));
+        fields.put("epoch", description.groupEpoch());
+        fields.put("assignmentEpoch", description.targetAssignmentEpoch());
+        StreamsTasks tasks = new StreamsTasks(description);
+        Map<String, List<Map<String, Object>>> tables = new LinkedHashMap<>();
+        tables.put("members", tasks.members());
+        tables.put("subtopologies", tasks.subtopologies());
+        show(fields, tables);
     }
 
     private void describeShare(Admin admin) {

@@ -63,13 +63,21 @@ final class GroupPositions {
                 .anyMatch(listed -> listed.groupId().equals(group));
     }
 
+    private boolean isStreams() {
+        return cluster
+                .get(admin.listGroups(ListGroupsOptions.forStreamsGroups()).all())
+                .stream()
+                .anyMatch(listed -> listed.groupId().equals(group));
+    }
+
     /** Whether the group has members, which would go on from their own positions. */
     boolean hasMembers() {
         return isShare()
                 ? !cluster.shareGroup(admin, group).members().isEmpty()
                 : description()
                         .map(description -> !description.members().isEmpty())
-                        .orElse(false);
+                        .orElseGet(() -> isStreams()
+                                && !cluster.streamsGroup(admin, group).members().isEmpty());
     }
 
     /** Sets the group's committed offsets, or a share group's start offsets. */
@@ -125,7 +133,11 @@ final class GroupPositions {
     }
 
     private Map<TopicPartition, String> owners() {
-        Collection<MemberDescription> members = description()
+        Optional<ConsumerGroupDescription> described = description();
+        if (described.isEmpty() && isStreams()) {
+            return new StreamsTasks(cluster.streamsGroup(admin, group)).owners(cluster, admin);
+        }
+        Collection<MemberDescription> members = described
                 .orElseThrow(() -> new CommandFailedException(
                         "there is no group '" + group + "'; 'barnabas group list' shows all"))
                 .members();

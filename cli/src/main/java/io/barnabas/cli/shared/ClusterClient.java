@@ -35,6 +35,7 @@ import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
+import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -422,6 +423,11 @@ public final class ClusterClient {
     public ClassicGroupDescription classicGroup(Admin admin, String group) {
         return get(requireNonNull(
                 admin.describeClassicGroups(List.of(group)).describedGroups().get(group)));
+    }
+
+    public StreamsGroupDescription streamsGroup(Admin admin, String group) {
+        return get(requireNonNull(
+                admin.describeStreamsGroups(List.of(group)).describedGroups().get(group)));
     }
 
     public ShareGroupDescription shareGroup(Admin admin, String group) {

@@ -176,7 +176,7 @@ final class BenchQuorum implements AutoCloseable {
                 Optional.empty(),
                 GroupRequest.NO_GENERATION,
                 Optional.empty(),
-                List.of(new GroupRequest.OffsetToCommit(TOPIC, "topic", 0, offset, 1, "")));
+                List.of(new GroupRequest.OffsetToCommit(TOPIC, "topic", 0, offset, 1, "")), true);
     }
 
     RatisMetadataQuorum node(int id) {

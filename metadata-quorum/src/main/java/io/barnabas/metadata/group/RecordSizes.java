@@ -2,12 +2,12 @@ package io.barnabas.metadata.group;
 
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.GroupRequest.Protocol;
+import io.barnabas.metadata.rules.group.streams.TaskRole;
 import io.barnabas.metadata.rules.transaction.TransactionRecord;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 
 /** Estimates how many bytes records take in a command, well enough to keep commands far below the size that Raft carries. */
 final class RecordSizes {
@@ -50,6 +50,16 @@ final class RecordSizes {
             case GroupRecord.RegexRemoved r -> size + r.regex().length();
             case GroupRecord.MembershipRemoved r -> size;
             case GroupRecord.GroupRemoved r -> size;
+            case GroupRecord.StreamsGroupState r ->
+                size + r.shutdownBy().orElse("").length();
+            case GroupRecord.StreamsTopology r -> size + (int) r.topology().size();
+            case GroupRecord.StreamsMemberState r ->
+                size
+                        + r.memberId().length()
+                        + (int) r.client().size()
+                        + tasks(r.target())
+                        + 3 * (tasks(r.current().assigned()) + tasks(r.current().revoking()));
+            case GroupRecord.StreamsMemberRemoved r -> size + r.memberId().length();
             case GroupRecord.ShareGroupState r ->
                 size + names(r.firstPartitions().keySet());
             case GroupRecord.ShareMemberState r ->
@@ -86,7 +96,12 @@ final class RecordSizes {
         return names.stream().mapToInt(name -> NUMBER + name.length()).sum();
     }
 
-    private static int partitions(Map<UUID, Set<Integer>> partitions) {
+    private static int tasks(Map<TaskRole, Set<Integer>> tasks) {
+        return partitions(tasks)
+                + names(tasks.keySet().stream().map(TaskRole::subtopology).toList());
+    }
+
+    private static int partitions(Map<?, Set<Integer>> partitions) {
         return partitions.values().stream()
                 .mapToInt(numbers -> FIXED + NUMBER * numbers.size())
                 .sum();

@@ -106,7 +106,7 @@ final class Shard {
     void loaded(GroupMachine groups, TransactionMachine transactions, Moment moment) {
         Machines read = new Machines(groups, transactions);
         machines = read;
-        groups.loaded(moment.nowMs());
+        groups.loaded(moment.nowMs(), moment.image());
         take(transactions.loaded(moment.nowMs()), transactions, moment);
         whenLoaded.forEach(action -> action.accept(read));
         whenLoaded.clear();

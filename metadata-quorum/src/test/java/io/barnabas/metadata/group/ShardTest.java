@@ -207,6 +207,7 @@ class ShardTest {
                 Optional.empty(),
                 GroupRequest.NO_GENERATION,
                 Optional.empty(),
-                List.of(new GroupRequest.OffsetToCommit(new UUID(7, 7), "topic", partition, offset, -1, "")));
+                List.of(new GroupRequest.OffsetToCommit(new UUID(7, 7), "topic", partition, offset, -1, "")),
+                true);
     }
 }

@@ -8,15 +8,20 @@ import static io.barnabas.net.config.ValueType.text;
 import static io.barnabas.net.config.ValueType.word;
 
 import io.barnabas.metadata.rules.group.GroupOverrides;
+import io.barnabas.metadata.rules.group.streams.StickyTaskAssignor;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.text.Spelling;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * The settings of groups (KIP-848, KIP-932), and those of {@code node.properties} for all groups that the node coordinates.
+ * The settings of groups (KIP-848, KIP-932, KIP-1071), and those of {@code node.properties} for all groups that the node coordinates.
  * Retries with a delay are our own.
  */
 public final class GroupConfigs {
@@ -43,6 +48,9 @@ public final class GroupConfigs {
     public static final Setting<Integer> CONSUMER_HEARTBEAT_INTERVAL_MS =
             COORDINATOR.add("group.consumer.heartbeat.interval.ms", integer(1), 5000, """
             Interval of heartbeats that members of consumer groups are told.""");
+    public static final Setting<Integer> CONSUMER_ASSIGNMENT_INTERVAL_MS =
+            COORDINATOR.add("group.consumer.assignment.interval.ms", integer(0), 0, """
+            Shortest time between two assignments of a consumer group; changes gather meanwhile. Kafka's default is 1000.""");
     public static final Setting<Integer> CONSUMER_MAX_SIZE =
             COORDINATOR.add("group.consumer.max.size", integer(1), Integer.MAX_VALUE, """
             Largest number of members in a consumer group.""");
@@ -84,6 +92,40 @@ public final class GroupConfigs {
     public static final Setting<Integer> SHARE_MAX_SESSIONS =
             SHARE_GROUPS.add("group.share.max.share.sessions", integer(1), 2000, """
             Largest number of share groups' members that read from one node at a time.""");
+
+    static final SettingTable STREAMS_GROUPS = new SettingTable("Streams groups", """
+            The coordinator assigns the tasks of Kafka Streams applications with group.protocol=streams (KIP-1071).""");
+
+    public static final Setting<Integer> STREAMS_SESSION_TIMEOUT_MS =
+            STREAMS_GROUPS.add("group.streams.session.timeout.ms", integer(1), 45_000, """
+            Time without a heartbeat after which a member is removed from a Streams group.""");
+    public static final Setting<Integer> STREAMS_HEARTBEAT_INTERVAL_MS =
+            STREAMS_GROUPS.add("group.streams.heartbeat.interval.ms", integer(1), 5000, """
+            Interval of heartbeats that members of Streams groups are told.""");
+    public static final Setting<Integer> STREAMS_MAX_SIZE =
+            STREAMS_GROUPS.add("group.streams.max.size", integer(1), Integer.MAX_VALUE, """
+            Largest number of members in a Streams group. Each stream thread is a member.""");
+    public static final Setting<Integer> STREAMS_INITIAL_REBALANCE_DELAY_MS =
+            STREAMS_GROUPS.add("group.streams.initial.rebalance.delay.ms", integer(0), 3000, """
+            Time that an empty Streams group waits for more members before it assigns tasks.""");
+    public static final Setting<Integer> STREAMS_ASSIGNMENT_INTERVAL_MS =
+            STREAMS_GROUPS.add("group.streams.assignment.interval.ms", integer(0), 0, """
+            Shortest time between two assignments of a Streams group; changes gather meanwhile. Kafka's default is 1000.""");
+    public static final Setting<Integer> STREAMS_NUM_STANDBY_REPLICAS =
+            STREAMS_GROUPS.add("group.streams.num.standby.replicas", integer(0), 0, """
+            Number of other processes that keep a copy of the state of each task.""");
+    public static final Setting<List<String>> STREAMS_RACK_AWARE_ASSIGNMENT_TAGS = STREAMS_GROUPS.add(
+            "group.streams.rack.aware.assignment.tags",
+            ValueType.items("up to 20 different names with commas between", GroupConfigs::areTags),
+            "",
+            """
+            Names of the client tags in whose values the processes with copies of one task should differ.""");
+    public static final Setting<Integer> STREAMS_TASK_OFFSET_INTERVAL_MS =
+            STREAMS_GROUPS.add("group.streams.task.offset.interval.ms", integer(1), 60_000, """
+            Interval at which members report the changelog offsets of the state that they have.""");
+    public static final Setting<Long> STREAMS_ACCEPTABLE_RECOVERY_LAG =
+            STREAMS_GROUPS.add("group.streams.acceptable.recovery.lag", longInteger(0), 10_000, """
+            Lag up to which a warm-up task counts as caught up. Members are told it, but no warm-up tasks are assigned.""");
 
     /** The settings that a group can have itself. */
     private static final SettingTable GROUP = new SettingTable("group", "");
@@ -135,6 +177,62 @@ public final class GroupConfigs {
             GROUP.add("errors.deadletterqueue.copy.record.enable", bool(), true, """
             Whether dead letters are whole records. Otherwise they only say where the record is, as long as it is there.""");
 
+    /** A node's setting that is the least or the greatest value of a group's setting. */
+    private record Bound(Setting<Integer> own, Setting<Integer> limit, boolean isMax) {
+
+        Optional<String> flaw(Map<String, String> changed, Map<String, String> node) {
+            int bound = limit.in(node);
+            return own.find(changed)
+                    .filter(value -> isMax ? value > bound : value < bound)
+                    .map(value -> own.refused(
+                            value,
+                            "allowed is at " + (isMax ? "most " : "least ") + bound + " (" + limit.name() + ")"));
+        }
+    }
+
+    /** A group's heartbeat interval, and the session timeout that it must stay below. */
+    private record Session(Setting<Integer> heartbeat, Setting<Integer> timeout) {
+
+        Optional<String> flaw(Map<String, String> own, Map<String, String> node) {
+            boolean overridden = own.containsKey(heartbeat.name()) || own.containsKey(timeout.name());
+            int intervalMs = heartbeat.in(own, node);
+            int timeoutMs = timeout.in(own, node);
+            return overridden && intervalMs >= timeoutMs
+                    ? Optional.of(heartbeat.refused(intervalMs, "it must be below " + timeout.name() + "=" + timeoutMs))
+                    : Optional.empty();
+        }
+    }
+
+    private static final List<Bound> BOUNDS = new ArrayList<>();
+    private static final List<Session> SESSIONS = List.of(
+            new Session(
+                    bounded(COORDINATOR, CONSUMER_HEARTBEAT_INTERVAL_MS, 5000, 15_000),
+                    bounded(COORDINATOR, CONSUMER_SESSION_TIMEOUT_MS, 45_000, 60_000)),
+            new Session(
+                    bounded(STREAMS_GROUPS, STREAMS_HEARTBEAT_INTERVAL_MS, 5000, 15_000),
+                    bounded(STREAMS_GROUPS, STREAMS_SESSION_TIMEOUT_MS, 45_000, 60_000)));
+
+    static {
+        bounded(COORDINATOR, CONSUMER_ASSIGNMENT_INTERVAL_MS, 0, 15_000);
+        bounded(STREAMS_GROUPS, STREAMS_ASSIGNMENT_INTERVAL_MS, 0, 15_000);
+        overridable(STREAMS_INITIAL_REBALANCE_DELAY_MS);
+        bound(STREAMS_GROUPS, overridable(STREAMS_NUM_STANDBY_REPLICAS), true, 2);
+        overridable(STREAMS_RACK_AWARE_ASSIGNMENT_TAGS);
+        bound(STREAMS_GROUPS, overridable(STREAMS_TASK_OFFSET_INTERVAL_MS), false, 15_000);
+        overridable(STREAMS_ACCEPTABLE_RECOVERY_LAG);
+        GROUP.add(
+                "streams.assignor.name",
+                oneOf(StickyTaskAssignor.NAME),
+                StickyTaskAssignor.NAME,
+                "Assignor of the tasks.");
+        GROUP.add("streams.num.warmup.replicas", integer(0, 20), 2, "No effect: no warm-up tasks are assigned.");
+        GROUP.add(
+                "share.assignment.interval.ms", integer(0, 15_000), 0, "No effect: share groups are assigned at once.");
+        for (String kind : List.of("consumer", "share", "streams")) {
+            GROUP.add(kind + ".assignor.offload.enable", bool(), true, "No effect: the coordinator's thread assigns.");
+        }
+    }
+
     /** The prefix of a value of {@link #AUTO_OFFSET_RESET} that names a time before now. */
     public static final String BY_DURATION = "by_duration:";
 
@@ -145,12 +243,49 @@ public final class GroupConfigs {
         return GROUP.settings();
     }
 
-    /** Returns why a group cannot have these settings; empty when it can. */
-    public static Optional<String> flaw(Map<String, String> changed) {
+    /**
+     * Returns why a group's settings cannot be changed in this way; empty when they can.
+     *
+     * @param kept the group's settings that are not removed
+     * @param node the settings of this node
+     */
+    public static Optional<String> flaw(
+            Map<String, String> changed, Map<String, String> kept, Map<String, String> node) {
+        Map<String, String> own = new HashMap<>(kept);
+        own.putAll(changed);
         return GROUP.flaw(
-                changed,
-                name -> "unknown group config '" + name + "'; did you mean " + Spelling.closest(name, all().keySet())
-                        + "?");
+                        changed,
+                        name -> "unknown group config '" + name + "'; did you mean "
+                                + Spelling.closest(name, all().keySet()) + "?")
+                .or(() -> BOUNDS.stream()
+                        .flatMap(bound -> bound.flaw(changed, node).stream())
+                        .findFirst())
+                .or(() -> SESSIONS.stream()
+                        .flatMap(session -> session.flaw(own, node).stream())
+                        .findFirst());
+    }
+
+    /** Adds the group's setting {@code x} that overrides the node's {@code group.x}. */
+    private static <T> Setting<T> overridable(Setting<T> node) {
+        return GROUP.overriding(node, node.name().substring("group.".length()));
+    }
+
+    private static Setting<Integer> bounded(SettingTable table, Setting<Integer> node, int min, int max) {
+        Setting<Integer> own = overridable(node);
+        bound(table, own, false, min);
+        bound(table, own, true, max);
+        return own;
+    }
+
+    /** Adds a bound under Kafka's name: {@code group.streams.max.x} for {@code streams.x} or {@code streams.num.x}. */
+    private static void bound(SettingTable table, Setting<Integer> own, boolean isMax, int value) {
+        String name = "group." + own.name().replaceFirst("\\.(num\\.)?", isMax ? ".max." : ".min.");
+        String description = (isMax ? "Greatest " : "Least ") + own.name() + " that a group can be given.";
+        BOUNDS.add(new Bound(own, table.add(name, own.type(), value, description), isMax));
+    }
+
+    private static boolean areTags(List<String> tags) {
+        return tags.size() <= 20 && !tags.contains("") && Set.copyOf(tags).size() == tags.size();
     }
 
     private static ValueType<Long> backoff() {

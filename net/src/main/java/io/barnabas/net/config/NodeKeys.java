@@ -263,6 +263,7 @@ public final class NodeKeys {
             REPLICATION,
             PRODUCERS,
             GroupConfigs.COORDINATOR,
+            GroupConfigs.STREAMS_GROUPS,
             GroupConfigs.SHARE_GROUPS);
 
     private static final Map<String, Setting<?>> ALL = new LinkedHashMap<>();

@@ -71,6 +71,7 @@ public final class GroupPositions {
         GroupRequest describe = switch (group.type()) {
             case CLASSIC -> new GroupRequest.DescribeClassic(group.group());
             case CONSUMER -> new GroupRequest.DescribeConsumer(group.group());
+            case STREAMS -> new GroupRequest.DescribeStreams(group.group());
             case SHARE -> new GroupRequest.DescribeShare(group.group());
         };
         GroupRequest read = group.type() == GroupSummary.Type.SHARE
@@ -90,6 +91,7 @@ public final class GroupPositions {
             case GroupResponse.ConsumerDescription consumer ->
                 consumer.members().size();
             case GroupResponse.ShareDescription share -> share.members().size();
+            case GroupResponse.StreamsDescription streams -> streams.members().size();
             default -> 0;
         };
     }

@@ -38,6 +38,8 @@ import io.barnabas.net.kafka.handler.group.OffsetFetchHandler;
 import io.barnabas.net.kafka.handler.group.ReadShareGroupStateHandler;
 import io.barnabas.net.kafka.handler.group.ShareGroupDescribeHandler;
 import io.barnabas.net.kafka.handler.group.ShareGroupHeartbeatHandler;
+import io.barnabas.net.kafka.handler.group.StreamsGroupDescribeHandler;
+import io.barnabas.net.kafka.handler.group.StreamsGroupHeartbeatHandler;
 import io.barnabas.net.kafka.handler.group.SyncGroupHandler;
 import io.barnabas.net.kafka.handler.group.TxnOffsetCommitHandler;
 import io.barnabas.net.kafka.handler.group.WriteShareGroupStateHandler;
@@ -98,6 +100,7 @@ import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -205,6 +208,13 @@ public final class KafkaApis {
                 longApi(ApiKeys.LIST_GROUPS, 0, 5, Gate.open(), new ListGroupsHandler(broker)),
                 longApi(ApiKeys.DESCRIBE_GROUPS, 0, 6, Gate.open(), new DescribeGroupsHandler(broker)),
                 longApi(ApiKeys.CONSUMER_GROUP_DESCRIBE, 0, 1, Gate.open(), new ConsumerGroupDescribeHandler(broker)),
+                api(
+                        ApiKeys.STREAMS_GROUP_HEARTBEAT,
+                        0,
+                        1,
+                        Gate.group(Operation.READ, StreamsGroupHeartbeatRequestData::groupId),
+                        new StreamsGroupHeartbeatHandler(broker)),
+                longApi(ApiKeys.STREAMS_GROUP_DESCRIBE, 0, 1, Gate.open(), new StreamsGroupDescribeHandler(broker)),
                 longApi(ApiKeys.DELETE_GROUPS, 0, 3, Gate.open(), new DeleteGroupsHandler(broker)),
                 longApi(ApiKeys.CREATE_TOPICS, 2, 7, Gate.open(), new CreateTopicsHandler(broker)),
                 longApi(ApiKeys.DELETE_TOPICS, 1, 6, Gate.open(), new DeleteTopicsHandler(broker)),

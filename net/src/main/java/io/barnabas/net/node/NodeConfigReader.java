@@ -156,6 +156,7 @@ final class NodeConfigReader {
         checkRaft();
         checkOrder(GroupConfigs.MIN_SESSION_TIMEOUT_MS, GroupConfigs.MAX_SESSION_TIMEOUT_MS);
         checkOrder(GroupConfigs.CONSUMER_HEARTBEAT_INTERVAL_MS, GroupConfigs.CONSUMER_SESSION_TIMEOUT_MS);
+        checkOrder(GroupConfigs.STREAMS_HEARTBEAT_INTERVAL_MS, GroupConfigs.STREAMS_SESSION_TIMEOUT_MS);
         checkOrder(GroupConfigs.SHARE_HEARTBEAT_INTERVAL_MS, GroupConfigs.SHARE_SESSION_TIMEOUT_MS);
         checkOrder(NodeKeys.ELECTION_TIMEOUT_MIN_MS, NodeKeys.ELECTION_TIMEOUT_MAX_MS);
         checkOrder(TopicConfigs.MESSAGE_MAX_BYTES, NodeKeys.SOCKET_REQUEST_MAX_BYTES);
@@ -313,7 +314,8 @@ final class NodeConfigReader {
                         get(GroupConfigs.CONSUMER_HEARTBEAT_INTERVAL_MS),
                         get(GroupConfigs.CONSUMER_MAX_SIZE),
                         get(GroupConfigs.CONSUMER_REGEX_REFRESH_INTERVAL_MS),
-                        GroupSettings.Migration.named(get(GroupConfigs.CONSUMER_MIGRATION_POLICY))),
+                        GroupSettings.Migration.named(get(GroupConfigs.CONSUMER_MIGRATION_POLICY)),
+                        get(GroupConfigs.CONSUMER_ASSIGNMENT_INTERVAL_MS)),
                 new GroupSettings.Share(
                         get(GroupConfigs.SHARE_SESSION_TIMEOUT_MS),
                         get(GroupConfigs.SHARE_HEARTBEAT_INTERVAL_MS),
@@ -321,7 +323,18 @@ final class NodeConfigReader {
                 new GroupSettings.Offsets(
                         get(GroupConfigs.OFFSET_METADATA_MAX_BYTES),
                         TimeUnit.MINUTES.toMillis(get(GroupConfigs.OFFSETS_RETENTION_MINUTES)),
-                        get(GroupConfigs.OFFSETS_RETENTION_CHECK_INTERVAL_MS)));
+                        get(GroupConfigs.OFFSETS_RETENTION_CHECK_INTERVAL_MS)),
+                new GroupSettings.Streams(
+                        get(GroupConfigs.STREAMS_SESSION_TIMEOUT_MS),
+                        get(GroupConfigs.STREAMS_HEARTBEAT_INTERVAL_MS),
+                        get(GroupConfigs.STREAMS_MAX_SIZE),
+                        get(GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY_MS),
+                        get(GroupConfigs.STREAMS_ASSIGNMENT_INTERVAL_MS),
+                        new GroupSettings.Standbys(
+                                get(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS),
+                                get(GroupConfigs.STREAMS_RACK_AWARE_ASSIGNMENT_TAGS),
+                                get(GroupConfigs.STREAMS_TASK_OFFSET_INTERVAL_MS),
+                                get(GroupConfigs.STREAMS_ACCEPTABLE_RECOVERY_LAG))));
     }
 
     private List<Endpoint> advertised() {

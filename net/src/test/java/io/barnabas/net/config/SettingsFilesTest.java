@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,10 @@ class SettingsFilesTest {
                 .collect(Collectors.joining("\n"));
         compareTable("settings.md", "node settings", nodes);
         compareTable("settings.md", "topic settings", rows(TopicConfigs.all().values(), true));
-        compareTable("queues.md", "group settings", rows(GroupConfigs.all().values(), true));
+        Map<Boolean, List<Setting<?>>> ofQueues = GroupConfigs.all().values().stream()
+                .collect(Collectors.partitioningBy(setting -> setting.name().matches("(share|errors)\\..*")));
+        compareTable("queues.md", "group settings", rows(ofQueues.get(true), true));
+        compareTable("settings.md", "group settings", rows(ofQueues.get(false), true));
     }
 
     private static String rows(Collection<Setting<?>> settings, boolean haveNodeSettings) {

@@ -84,7 +84,8 @@ class LinearWorkTest {
                         IntStream.range(0, PARTITIONS)
                                 .mapToObj(partition -> new GroupRequest.OffsetToCommit(
                                         topic.id(), topic.name(), partition, 1, -1, "x".repeat(1_000)))
-                                .toList()));
+                                .toList(),
+                        true));
         apis = KafkaApis.of(broker, Runnable::run);
     }
 

@@ -99,7 +99,8 @@ final class ClassicGroup implements Group {
     }
 
     @Override
-    public void loaded(long nowMs) {
+    public void loaded(Turn turn) {
+        long nowMs = turn.nowMs();
         roster.members().forEach(member -> rebalance.heardOf(member, nowMs));
         if (isOverSize()) {
             groups.deadlines().set(id, Kind.JOIN, "", nowMs);

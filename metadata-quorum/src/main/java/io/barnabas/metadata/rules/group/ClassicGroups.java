@@ -31,8 +31,10 @@ final class ClassicGroups {
             return;
         }
         Optional<Group> found = groups.find(request.group());
-        if (found.isPresent()
-                && (!(found.get() instanceof ConsumerGroup) || !found.get().isEmpty())) {
+        boolean converts = found.filter(group -> group instanceof ConsumerGroup || group instanceof StreamsGroup)
+                .filter(Group::isEmpty)
+                .isPresent();
+        if (found.isPresent() && !converts) {
             found.get().join(request, ticket, turn);
             return;
         }
@@ -41,8 +43,7 @@ final class ClassicGroups {
             return;
         }
         if (found.isPresent()) {
-            // An empty consumer group becomes a classic one when its first member speaks the classic protocol
-            // (KIP-848).
+            // An empty consumer or Streams group becomes a classic one when a classic member joins.
             found.get().close();
             turn.write(new GroupRecord.MembershipRemoved(request.group()));
         }

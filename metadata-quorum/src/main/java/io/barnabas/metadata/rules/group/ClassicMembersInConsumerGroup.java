@@ -1,7 +1,6 @@
 package io.barnabas.metadata.rules.group;
 
 import com.google.protobuf.ByteString;
-import io.barnabas.metadata.rules.group.ConsumerMember.State;
 import io.barnabas.metadata.rules.group.ConsumerProtocolFormat.Subscription;
 import io.barnabas.metadata.rules.group.Deadlines.Kind;
 import io.barnabas.metadata.rules.group.GroupRecord.ClassicSide;
@@ -9,6 +8,7 @@ import io.barnabas.metadata.rules.group.GroupRecord.ConsumerMemberState;
 import io.barnabas.metadata.rules.group.GroupRequest.LeavingMember;
 import io.barnabas.metadata.rules.group.GroupRequest.Protocol;
 import io.barnabas.metadata.rules.group.GroupResponse.LeftMember;
+import io.barnabas.metadata.rules.group.MemberAssignment.State;
 import io.barnabas.metadata.rules.group.MemberReconciliation.Said;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -68,7 +68,7 @@ final class ClassicMembersInConsumerGroup {
             ConsumerMigration.downgrade(group, groups, turn).join(renamed(request, memberId), ticket, turn);
             return;
         }
-        group.heardOf(member, turn.nowMs());
+        group.heardOf(member, turn);
         group.deadlines().cancel(group.id(), Kind.JOIN, memberId);
         group.deadlines().set(group.id(), Kind.SYNC, memberId, turn.nowMs() + request.rebalanceTimeoutMs());
         turn.answer(
@@ -175,7 +175,7 @@ final class ClassicMembersInConsumerGroup {
             group.targets().watch(turn);
         }
         group.targets().renew(turn);
-        Said said = new Said(Optional.of(byId(subscription.owned(), turn.image())), true);
+        Said<UUID> said = new Said<>(Optional.of(byId(subscription.owned(), turn.image())), true);
         return group.reconcile(memberId, said, turn);
     }
 
@@ -219,7 +219,7 @@ final class ClassicMembersInConsumerGroup {
             turn.fail(ticket, GroupError.REBALANCE_IN_PROGRESS, "The group is rebalancing.");
         } else {
             group.deadlines().cancel(group.id(), Kind.SYNC, member.id());
-            group.heardOf(member, turn.nowMs());
+            group.heardOf(member, turn);
             turn.answer(
                     ticket,
                     new GroupResponse.Synced(
@@ -238,7 +238,7 @@ final class ClassicMembersInConsumerGroup {
         group.targets().watch(turn);
         group.targets().renew(turn);
         ConsumerMember member = group.member(request.memberId()).orElseThrow();
-        group.heardOf(member, turn.nowMs());
+        group.heardOf(member, turn);
         boolean joinAgain = switch (member.state()) {
             case STABLE -> member.epoch() < group.assignmentEpoch();
             case UNREVOKED -> true;

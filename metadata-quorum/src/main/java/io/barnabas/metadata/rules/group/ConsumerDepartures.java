@@ -33,7 +33,7 @@ final class ConsumerDepartures {
     /** Handles a static member that stops and will be back: its partitions stay its own until its session ends. */
     void leaveForNow(ConsumerMember member, Turn turn) {
         group.deadlines().cancel(group.id(), Kind.REVOCATION, member.id());
-        group.write(member.leftForNow().current(), turn);
+        group.write(member.with(member.assignment().leftForNow()).current(), turn);
     }
 
     /** Replaces a static member that is back under another member id, and takes over its partitions. */

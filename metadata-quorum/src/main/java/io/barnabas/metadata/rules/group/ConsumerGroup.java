@@ -1,8 +1,8 @@
 package io.barnabas.metadata.rules.group;
 
-import io.barnabas.metadata.rules.group.ConsumerMember.State;
 import io.barnabas.metadata.rules.group.Deadlines.Deadline;
 import io.barnabas.metadata.rules.group.Deadlines.Kind;
+import io.barnabas.metadata.rules.group.MemberAssignment.State;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A group whose coordinator assigns the partitions (KIP-848). This class is its state, which changes by records alone,
@@ -69,6 +70,7 @@ final class ConsumerGroup implements Group {
             case GroupRecord.ResolvedRegex resolved -> expressions.put(resolved.regex(), resolved);
             case GroupRecord.RegexRemoved removed -> expressions.remove(removed.regex());
             case GroupRecord.ClassicGroupState other -> notMine(other);
+            case GroupRecord.OfStreamsGroup other -> notMine(other);
             case GroupRecord.OfShareGroup other -> notMine(other);
             case GroupRecord.MembershipRemoved other -> notMine(other);
             case GroupRecord.GroupRemoved other -> notMine(other);
@@ -95,6 +97,11 @@ final class ConsumerGroup implements Group {
 
     GroupSettings.Consumer settings() {
         return groups.settings().consumer();
+    }
+
+    /** The node's settings with the group's overrides. */
+    GroupSettings.Consumer settings(Turn turn) {
+        return GroupOverrides.applied(turn.image(), id, settings());
     }
 
     Deadlines deadlines() {
@@ -153,15 +160,15 @@ final class ConsumerGroup implements Group {
     }
 
     /** Takes a member one step towards its target, after {@link ConsumerTarget#renew}. */
-    ConsumerMember reconcile(String memberId, MemberReconciliation.Said said, Turn turn) {
+    ConsumerMember reconcile(String memberId, MemberReconciliation.Said<UUID> said, Turn turn) {
         ConsumerMember before = member(memberId).orElseThrow();
-        MemberReconciliation reconciliation = new MemberReconciliation(
+        MemberReconciliation<UUID> reconciliation = new MemberReconciliation<>(
                 assignmentEpoch(),
                 target(memberId),
                 target.topicIds(before, turn.image()),
                 (topic, partition) -> heldByOther(memberId, topic, partition),
                 said);
-        ConsumerMember after = reconciliation.step(before);
+        ConsumerMember after = before.with(reconciliation.step(before.assignment()));
         if (after.equals(before)) {
             return before;
         }
@@ -182,11 +189,11 @@ final class ConsumerGroup implements Group {
     }
 
     /** Begins the member's session anew, since it is alive now. */
-    void heardOf(ConsumerMember member, long nowMs) {
+    void heardOf(ConsumerMember member, Turn turn) {
         int timeoutMs = member.classic()
                 .map(GroupRecord.ClassicSide::sessionTimeoutMs)
-                .orElse(settings().sessionTimeoutMs());
-        deadlines().set(id, Kind.SESSION, member.id(), nowMs + timeoutMs);
+                .orElse(settings(turn).sessionTimeoutMs());
+        deadlines().set(id, Kind.SESSION, member.id(), turn.nowMs() + timeoutMs);
     }
 
     void cancelDeadlines(String memberId) {
@@ -225,7 +232,8 @@ final class ConsumerGroup implements Group {
         } else if (groupEpoch() > assignmentEpoch()) {
             return "Assigning";
         }
-        boolean settled = members().stream().allMatch(member -> member.reachedTarget(assignmentEpoch()));
+        boolean settled =
+                members().stream().allMatch(member -> member.assignment().reachedTarget(assignmentEpoch()));
         return settled ? "Stable" : "Reconciling";
     }
 
@@ -250,9 +258,10 @@ final class ConsumerGroup implements Group {
     }
 
     @Override
-    public void loaded(long nowMs) {
+    public void loaded(Turn turn) {
+        long nowMs = turn.nowMs();
         for (ConsumerMember member : members()) {
-            heardOf(member, nowMs);
+            heardOf(member, turn);
             if (member.state() == State.UNREVOKED) {
                 Kind kind = member.classic().isPresent() ? Kind.JOIN : Kind.REVOCATION;
                 deadlines().set(id, kind, member.id(), nowMs + member.wish().rebalanceTimeoutMs());
@@ -296,49 +305,22 @@ final class ConsumerGroup implements Group {
         if (request.generationOrEpoch() < 0 && members.isEmpty()) {
             return Optional.empty();
         }
-        Optional<ConsumerMember> found = member(request.memberId());
-        if (found.isEmpty()) {
-            return Optional.of(unknown(request.memberId()));
+        Optional<Refused> refusal =
+                fencing(request.memberId(), Optional.empty()).commit(request, offset -> Stream.of(offset.topicId()));
+        if (refusal.isEmpty()) {
+            member(request.memberId()).filter(ConsumerMember::isClassic).ifPresent(member -> heardOf(member, turn));
         }
-        ConsumerMember member = found.get();
-        boolean current = request.generationOrEpoch() == member.epoch();
-        // The member's epoch may have moved on with answers that it has not seen. No other member had its partitions
-        // meanwhile.
-        boolean earlier = request.generationOrEpoch() < member.epoch()
-                && request.offsets().stream()
-                        .allMatch(offset ->
-                                member.heldAt(request.generationOrEpoch(), offset.topicId(), offset.partition()));
-        if (!current && !earlier) {
-            return Optional.of(wrongEpoch(member, request.generationOrEpoch()));
-        }
-        if (member.classic().isPresent()) {
-            heardOf(member, turn.nowMs());
-        }
-        return Optional.empty();
+        return refusal;
     }
 
     @Override
     public Optional<Refused> read(Optional<String> memberId, int memberEpoch) {
-        if (memberEpoch < 0 && memberId.orElse("").isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<ConsumerMember> member = memberId.flatMap(this::member);
-        if (member.isEmpty()) {
-            return Optional.of(unknown(memberId.orElse("")));
-        }
-        return member.get().epoch() == memberEpoch
-                ? Optional.empty()
-                : Optional.of(wrongEpoch(member.get(), memberEpoch));
+        return fencing(memberId.orElse(""), Optional.empty()).read(memberEpoch);
     }
 
-    private Refused unknown(String memberId) {
-        return new Refused(GroupError.UNKNOWN_MEMBER_ID, "'" + memberId + "' is not a member of group " + id + ".");
-    }
-
-    private static Refused wrongEpoch(ConsumerMember member, int epoch) {
-        GroupError error = member.classic().isPresent() ? GroupError.ILLEGAL_GENERATION : GroupError.STALE_MEMBER_EPOCH;
-        return new Refused(
-                error, "Member " + member.id() + " is at epoch " + member.epoch() + ", not at " + epoch + ".");
+    MemberFencing<UUID> fencing(String memberId, Optional<String> instanceId) {
+        return new MemberFencing<>(
+                id, memberId, instanceId, member(memberId), instanceId.flatMap(this::memberByInstance));
     }
 
     @Override

@@ -36,7 +36,9 @@ final class ConsumerGroups {
             } else {
                 heartbeats.heartbeat(group, request, ticket, turn);
             }
-        } else if (!ConsumerHeartbeats.joins(request) || found instanceof ShareGroup) {
+        } else if (!ConsumerHeartbeats.joins(request)
+                || found instanceof ShareGroup
+                || (found instanceof StreamsGroup && !found.isEmpty())) {
             notFound(request, ticket, turn);
         } else if (found instanceof ClassicGroup classic && !classic.isEmpty()) {
             Optional<Group.Refused> refusal = ConsumerMigration.upgradeRefusal(classic, groups.settings());

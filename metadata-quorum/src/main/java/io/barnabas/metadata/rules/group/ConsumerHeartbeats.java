@@ -28,21 +28,9 @@ final class ConsumerHeartbeats {
     /** Returns what is wrong with the request in itself, whatever the group is like; empty when it is valid. */
     static Optional<Group.Refused> flaw(ConsumerHeartbeat request) {
         boolean joins = request.memberEpoch() == JOINING;
-        if (request.group().isEmpty()) {
-            return invalid("the group id is empty");
-        } else if (request.groupInstanceId().filter(String::isEmpty).isPresent()) {
-            return invalid("the group instance id is empty");
-        } else if (request.rack().filter(String::isEmpty).isPresent()) {
-            return invalid("the rack is empty");
-        } else if (request.memberEpoch() < ConsumerMember.LEFT_FOR_NOW) {
-            return invalid("there is no member epoch " + request.memberEpoch());
-        } else if (!joins && request.memberId().isEmpty()) {
-            return invalid("only a member that joins may have no member id");
-        } else if (request.memberEpoch() == ConsumerMember.LEFT_FOR_NOW
-                && request.groupInstanceId().isEmpty()) {
-            return invalid("member epoch -2 is for static members, which have a group instance id");
-        } else if (joins && request.rebalanceTimeoutMs().isEmpty()) {
-            return invalid("a member that joins must send its rebalance timeout");
+        Optional<String> flaw = request.flaw();
+        if (flaw.isPresent()) {
+            return invalid(flaw.get());
         } else if (joins && !request.owned().map(Map::isEmpty).orElse(false)) {
             return invalid("a member that joins must send an empty list of owned partitions");
         } else if (joins
@@ -60,10 +48,10 @@ final class ConsumerHeartbeats {
         return request.subscribedRegex()
                 .filter(expression -> !expression.isEmpty())
                 .flatMap(TopicExpression::flaw)
-                .map(flaw -> new Group.Refused(GroupError.INVALID_REGULAR_EXPRESSION, flaw));
+                .map(why -> new Group.Refused(GroupError.INVALID_REGULAR_EXPRESSION, why));
     }
 
-    private static Optional<Group.Refused> invalid(String flaw) {
+    static Optional<Group.Refused> invalid(String flaw) {
         return refused(GroupError.INVALID_REQUEST, "Invalid heartbeat: " + flaw + ".");
     }
 
@@ -107,9 +95,9 @@ final class ConsumerHeartbeats {
         } else {
             group.targets().watch(turn);
         }
-        group.targets().renew(turn);
-        ConsumerMember after = group.reconcile(memberId, new Said(request.owned(), joins(request)), turn);
-        group.heardOf(after, turn.nowMs());
+        group.targets().renewIfDue(turn);
+        ConsumerMember after = group.reconcile(memberId, new Said<>(request.owned(), joins(request)), turn);
+        group.heardOf(after, turn);
         boolean everything = joins(request) || tellsEverything(request);
         boolean tell = everything || !after.assigned().equals(before.assigned());
         turn.answer(
@@ -117,7 +105,7 @@ final class ConsumerHeartbeats {
                 new ConsumerHeartbeatDone(
                         memberId,
                         after.epoch(),
-                        group.settings().heartbeatIntervalMs(),
+                        group.settings(turn).heartbeatIntervalMs(),
                         tell ? Optional.of(after.assigned()) : Optional.empty()));
     }
 
@@ -133,74 +121,10 @@ final class ConsumerHeartbeats {
     }
 
     private Optional<Group.Refused> refusal(ConsumerGroup group, String memberId, ConsumerHeartbeat request) {
-        Optional<ConsumerMember> member = group.member(memberId);
-        Optional<ConsumerMember> namesake = request.groupInstanceId().flatMap(group::memberByInstance);
-        if (joins(request)) {
-            boolean takesPlace = namesake.isPresent();
-            if (takesPlace && !mayReplace(namesake.get(), memberId)) {
-                return refused(
-                        GroupError.UNRELEASED_INSTANCE_ID,
-                        "Instance id " + request.groupInstanceId().get() + " is in use by member "
-                                + namesake.get().id() + ".");
-            } else if (member.isEmpty() && !takesPlace && group.isFull()) {
-                return refused(
-                        GroupError.GROUP_MAX_SIZE_REACHED,
-                        "Group " + group.id() + " is full: it may have "
-                                + group.settings().maxSize() + " members.");
-            }
-            return Optional.empty();
-        }
-        Optional<Group.Refused> fenced = fenced(group, memberId, request.groupInstanceId());
-        return fenced.isPresent() ? fenced : wrongEpoch(member.orElseThrow(), request);
-    }
-
-    /**
-     * Whether a member may take over an instance id: its last holder has left for now, or spoke the classic protocol,
-     * which cannot say so.
-     */
-    private static boolean mayReplace(ConsumerMember namesake, String memberId) {
-        return namesake.id().equals(memberId)
-                || namesake.epoch() == ConsumerMember.LEFT_FOR_NOW
-                || namesake.classic().isPresent();
-    }
-
-    private static Optional<Group.Refused> fenced(ConsumerGroup group, String memberId, Optional<String> instanceId) {
-        if (instanceId.isPresent()) {
-            Optional<ConsumerMember> namesake = group.memberByInstance(instanceId.get());
-            if (namesake.isEmpty()) {
-                return refused(
-                        GroupError.UNKNOWN_MEMBER_ID,
-                        "Group " + group.id() + " has no member of instance id " + instanceId.get() + ".");
-            } else if (!namesake.get().id().equals(memberId)) {
-                return refused(
-                        GroupError.FENCED_INSTANCE_ID,
-                        "Member " + namesake.get().id() + " has taken the place of " + memberId + " with instance id "
-                                + instanceId.get() + ".");
-            }
-        }
-        return group.member(memberId).isPresent()
-                ? Optional.empty()
-                : refused(
-                        GroupError.UNKNOWN_MEMBER_ID,
-                        "'" + memberId + "' is not a member of group " + group.id() + ".");
-    }
-
-    private static Optional<Group.Refused> wrongEpoch(ConsumerMember member, ConsumerHeartbeat request) {
-        if (request.memberEpoch() == member.epoch()) {
-            return Optional.empty();
-        }
-        // The answer with the newer epoch may have been lost. A member that owns no more than it is assigned now does
-        // no harm.
-        boolean missedAnswer = request.memberEpoch() == member.previousEpoch()
-                && request.owned().isPresent()
-                && PartitionSets.without(request.owned().get(), member.assigned())
-                        .isEmpty();
-        return missedAnswer
-                ? Optional.empty()
-                : refused(
-                        GroupError.FENCED_MEMBER_EPOCH,
-                        "Member " + member.id() + " is at epoch " + member.epoch() + ", not at " + request.memberEpoch()
-                                + ". It must give up all partitions and join again.");
+        MemberFencing<UUID> fencing = group.fencing(memberId, request.groupInstanceId());
+        return joins(request)
+                ? fencing.join(group.members().size(), group.settings().maxSize())
+                : fencing.heartbeat(request.memberEpoch(), request.owned());
     }
 
     /** Lets a static member that joins take over the partitions of the one before it. */
@@ -208,7 +132,7 @@ final class ConsumerHeartbeats {
         Optional<ConsumerMember> namesake = request.groupInstanceId().flatMap(group::memberByInstance);
         boolean sameProcess = namesake.isPresent()
                 && namesake.get().id().equals(memberId)
-                && namesake.get().epoch() != ConsumerMember.LEFT_FOR_NOW;
+                && namesake.get().epoch() != MemberAssignment.LEFT_FOR_NOW;
         if (joins(request) && namesake.isPresent() && !sameProcess) {
             group.departures().replace(namesake.get(), memberId, turn);
         }
@@ -231,7 +155,8 @@ final class ConsumerHeartbeats {
 
     /** Serves a member that leaves, for good or for now. */
     void leave(ConsumerGroup group, ConsumerHeartbeat request, long ticket, Turn turn) {
-        Optional<Group.Refused> fenced = fenced(group, request.memberId(), request.groupInstanceId());
+        Optional<Group.Refused> fenced =
+                group.fencing(request.memberId(), request.groupInstanceId()).identity();
         if (fenced.isPresent()) {
             turn.fail(ticket, fenced.get().error(), fenced.get().message());
             return;

@@ -1,7 +1,6 @@
 package io.barnabas.metadata.rules.group;
 
 import com.google.protobuf.ByteString;
-import io.barnabas.metadata.rules.group.ConsumerMember.State;
 import io.barnabas.metadata.rules.group.ConsumerProtocolFormat.Assignment;
 import io.barnabas.metadata.rules.group.ConsumerProtocolFormat.Subscription;
 import io.barnabas.metadata.rules.group.GroupRecord.ClassicGroupState;
@@ -9,6 +8,7 @@ import io.barnabas.metadata.rules.group.GroupRecord.ClassicMemberState;
 import io.barnabas.metadata.rules.group.GroupRecord.ClassicSide;
 import io.barnabas.metadata.rules.group.GroupRecord.ConsumerMemberState;
 import io.barnabas.metadata.rules.group.GroupRequest.Protocol;
+import io.barnabas.metadata.rules.group.MemberAssignment.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,9 +102,9 @@ final class ConsumerMigration {
         group.write(new GroupRecord.TargetAssignment(group.id(), member.memberId(), assigned), turn);
         ConsumerMember admitted = ConsumerMember.unknown(group.id(), member.memberId())
                 .with(wish)
-                .moved(state.generation(), State.STABLE, assigned, Map.of());
+                .with(MemberAssignment.<UUID>none().moved(state.generation(), State.STABLE, assigned, Map.of()));
         group.write(admitted.current(), turn);
-        group.heardOf(admitted, turn.nowMs());
+        group.heardOf(admitted, turn);
     }
 
     /** Whether only classic members are left in the group, and it may become a classic group again. */
@@ -147,7 +147,7 @@ final class ConsumerMigration {
         turn.write(state);
         ClassicGroup classic = ClassicGroup.restore(groups, state);
         groups.put(classic);
-        classic.loaded(turn.nowMs());
+        classic.loaded(turn);
         classic.prepareRebalance(turn);
         return classic;
     }

@@ -24,6 +24,7 @@ final class ConsumerTarget {
 
     private final ConsumerGroup group;
     private @Nullable PMap<String, TopicInfo> seenTopics;
+    private final AssignmentInterval interval = new AssignmentInterval();
 
     ConsumerTarget(ConsumerGroup group) {
         this.group = group;
@@ -109,11 +110,19 @@ final class ConsumerTarget {
         }
     }
 
+    /** Calls {@link #renew}, unless the last target is younger than the group's assignment interval. */
+    void renewIfDue(Turn turn) {
+        if (interval.isOver(group.settings(turn).assignmentIntervalMs(), turn)) {
+            renew(turn);
+        }
+    }
+
     /** Computes the target if the group's epoch has grown since the last one. */
     void renew(Turn turn) {
         if (group.groupEpoch() == group.assignmentEpoch()) {
             return;
         }
+        interval.begin(turn);
         Map<String, Subscriber> subscribers = new TreeMap<>();
         Map<UUID, Integer> partitionCounts = new HashMap<>();
         for (ConsumerMember member : group.members()) {

@@ -16,11 +16,11 @@ final class Deadlines {
         SESSION,
         /** A member that was given an id must join with it. */
         PENDING_JOIN,
-        /** The members of a classic group must have joined again. */
+        /** The members of a classic group must have joined again, or the initial delay of a Streams group ends. */
         JOIN,
         /** The members of a classic group must have fetched their assignment. */
         SYNC,
-        /** A member of a consumer group must have given up the partitions that it was told to. */
+        /** A member must have given up the partitions or tasks that it was told to. */
         REVOCATION,
         /** The regular expressions that members of a consumer group subscribe to must be resolved again. */
         REGEX

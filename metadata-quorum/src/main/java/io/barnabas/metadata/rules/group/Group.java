@@ -7,9 +7,9 @@ import java.util.function.Predicate;
 
 /**
  * A group of any kind. A consumer group also serves members that speak the classic protocol, while they move to the new
- * one; a share group refuses them.
+ * one; share groups and Streams groups refuse them.
  */
-sealed interface Group permits ClassicGroup, ConsumerGroup, ShareGroup {
+sealed interface Group permits ClassicGroup, ConsumerGroup, ShareGroup, StreamsGroup {
 
     /** The reason for which a request is refused. */
     record Refused(GroupError error, String message) {}
@@ -28,15 +28,30 @@ sealed interface Group permits ClassicGroup, ConsumerGroup, ShareGroup {
     boolean isKept();
 
     /** Ends the loading: the sessions of all members begin anew. */
-    void loaded(long nowMs);
+    void loaded(Turn turn);
 
-    void join(GroupRequest.Join request, long ticket, Turn turn);
+    default void join(GroupRequest.Join request, long ticket, Turn turn) {
+        refuseClassic(GroupError.INCONSISTENT_GROUP_PROTOCOL, ticket, turn);
+    }
 
-    void sync(GroupRequest.Sync request, long ticket, Turn turn);
+    default void sync(GroupRequest.Sync request, long ticket, Turn turn) {
+        refuseClassic(GroupError.UNKNOWN_MEMBER_ID, ticket, turn);
+    }
 
-    void heartbeat(GroupRequest.Heartbeat request, long ticket, Turn turn);
+    default void heartbeat(GroupRequest.Heartbeat request, long ticket, Turn turn) {
+        refuseClassic(GroupError.UNKNOWN_MEMBER_ID, ticket, turn);
+    }
 
-    void leave(GroupRequest.Leave request, long ticket, Turn turn);
+    default void leave(GroupRequest.Leave request, long ticket, Turn turn) {
+        refuseClassic(GroupError.UNKNOWN_MEMBER_ID, ticket, turn);
+    }
+
+    private void refuseClassic(GroupError error, long ticket, Turn turn) {
+        turn.fail(
+                ticket,
+                error,
+                "Group " + id() + " is a " + summary().protocolType() + " group, which has no classic members.");
+    }
 
     /** Handles a deadline of the group that has passed. */
     void passed(Deadline deadline, Turn turn);

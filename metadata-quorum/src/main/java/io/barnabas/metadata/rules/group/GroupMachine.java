@@ -22,6 +22,7 @@ public final class GroupMachine {
     private final ClassicGroups classic;
     private final ConsumerGroups consumer;
     private final ShareGroups share;
+    private final StreamsGroups streams;
     private final OffsetRules offsets;
     private final OffsetExpiry expiry;
 
@@ -35,6 +36,7 @@ public final class GroupMachine {
         this.classic = new ClassicGroups(groups);
         this.consumer = new ConsumerGroups(groups);
         this.share = new ShareGroups(groups);
+        this.streams = new StreamsGroups(groups);
         this.expiry = new OffsetExpiry(groups);
         this.offsets = new OffsetRules(groups, expiry);
     }
@@ -46,13 +48,15 @@ public final class GroupMachine {
             case GroupRecord.GroupRemoved removed -> groups.remove(removed.group());
             case GroupRecord.MembershipRemoved removed -> groups.remove(removed.group());
             case GroupRecord.OfShareGroup value -> share.replay(value);
+            case GroupRecord.OfStreamsGroup value -> streams.replay(value);
             default -> consumer.replay(record);
         }
     }
 
     /** Ends the loading: every member's session begins anew, for no coordinator can have heard of it meanwhile. */
-    public void loaded(long nowMs) {
-        groups.all().forEach(group -> group.loaded(nowMs));
+    public void loaded(long nowMs, MetadataImage image) {
+        Turn turn = Turn.at(nowMs, image);
+        groups.all().forEach(group -> group.loaded(turn));
         expiry.loaded(nowMs);
     }
 
@@ -72,6 +76,8 @@ public final class GroupMachine {
             case GroupRequest.ConsumerHeartbeat heartbeat -> consumer.heartbeat(heartbeat, ticket, turn);
             case GroupRequest.DescribeConsumer describe -> consumer.describe(describe, ticket, turn);
             case GroupRequest.OfShareGroup asked -> share.handle(asked, ticket, turn);
+            case GroupRequest.StreamsHeartbeat heartbeat -> streams.heartbeat(heartbeat, ticket, turn);
+            case GroupRequest.DescribeStreams describe -> streams.describe(describe, ticket, turn);
             case GroupRequest.CommitOffsets commit -> offsets.commit(commit, ticket, turn);
             case GroupRequest.CommitInTransaction commit -> offsets.commitInTransaction(commit, ticket, turn);
             case GroupRequest.ReadOffsets read -> offsets.read(read, ticket, turn);

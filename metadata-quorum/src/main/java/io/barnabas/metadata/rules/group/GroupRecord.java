@@ -2,6 +2,9 @@ package io.barnabas.metadata.rules.group;
 
 import com.google.protobuf.ByteString;
 import io.barnabas.metadata.rules.codec.Tag;
+import io.barnabas.metadata.rules.group.streams.StreamsClient;
+import io.barnabas.metadata.rules.group.streams.TaskRole;
+import io.barnabas.metadata.rules.group.streams.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -240,4 +243,53 @@ public sealed interface GroupRecord {
     /** Removes all records of the group. */
     @Tag(13)
     record GroupRemoved(String group) implements Membership {}
+
+    /** A record of a group of Kafka Streams (KIP-1071); written from feature level 3 on. */
+    sealed interface OfStreamsGroup extends Membership {}
+
+    /**
+     * A Streams group.
+     *
+     * @param inputsHash a hash of the topics and settings that the assignment depends on
+     * @param endpointsEpoch grows when the partitions behind the endpoints for interactive queries change
+     * @param lastLeftMs when a member was last removed
+     * @param shutdownBy the member that has asked all instances of the application to stop
+     */
+    @Tag(20)
+    record StreamsGroupState(
+            String group,
+            @Tag(1) int groupEpoch,
+            @Tag(2) int assignmentEpoch,
+            @Tag(value = 3, form = Tag.Form.FIXED) long inputsHash,
+            @Tag(4) int endpointsEpoch,
+            @Tag(5) long lastLeftMs,
+            @Tag(6) Optional<String> shutdownBy)
+            implements OfStreamsGroup {}
+
+    /** The topology that all members of a Streams group run. */
+    @Tag(21)
+    record StreamsTopology(String group, @Tag(1) Topology topology) implements OfStreamsGroup {}
+
+    /** A member of a Streams group, with the tasks that it has and those that it is to have in the end. */
+    @Tag(22)
+    record StreamsMemberState(
+            String group,
+            @Tag(1) String memberId,
+            @Tag(2) StreamsClient client,
+            @Tag(3) CurrentTasks current,
+            @Tag(4) Map<TaskRole, Set<Integer>> target)
+            implements OfStreamsGroup {}
+
+    /** The tasks of a member, as a {@link CurrentAssignment} has partitions, and the epoch since which it has each. */
+    record CurrentTasks(
+            @Tag(1) int memberEpoch,
+            @Tag(2) int previousMemberEpoch,
+            @Tag(3) String state,
+            @Tag(4) Map<TaskRole, Set<Integer>> assigned,
+            @Tag(5) Map<TaskRole, Set<Integer>> revoking,
+            @Tag(6) Map<TaskRole, Map<Integer, Integer>> heldSince) {}
+
+    /** Removes a member of a Streams group. */
+    @Tag(23)
+    record StreamsMemberRemoved(String group, String memberId) implements OfStreamsGroup {}
 }

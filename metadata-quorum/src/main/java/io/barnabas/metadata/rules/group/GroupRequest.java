@@ -2,6 +2,10 @@ package io.barnabas.metadata.rules.group;
 
 import com.google.protobuf.ByteString;
 import io.barnabas.metadata.rules.codec.Tag;
+import io.barnabas.metadata.rules.group.streams.StreamsClient;
+import io.barnabas.metadata.rules.group.streams.Task;
+import io.barnabas.metadata.rules.group.streams.TaskRole;
+import io.barnabas.metadata.rules.group.streams.Topology;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +77,7 @@ public sealed interface GroupRequest {
      * @param generationOrEpoch generation of a classic member, epoch of a consumer member, or {@link #NO_GENERATION}
      * @param expiresAfterMs a retention the client asks for (version 4 and below)
      * @param offsets of partitions that exist
+     * @param knowsEpochs whether the request has a version for member epochs (9 and above)
      */
     record CommitOffsets(
             String group,
@@ -80,7 +85,8 @@ public sealed interface GroupRequest {
             Optional<String> groupInstanceId,
             int generationOrEpoch,
             Optional<Long> expiresAfterMs,
-            List<OffsetToCommit> offsets)
+            List<OffsetToCommit> offsets,
+            boolean knowsEpochs)
             implements GroupRequest {}
 
     /**
@@ -89,7 +95,12 @@ public sealed interface GroupRequest {
      *
      * @param memberId empty for a client outside the group, and for clients from before KIP-447
      */
-    record CommitInTransaction(String group, String memberId, Optional<String> groupInstanceId, int generationOrEpoch)
+    record CommitInTransaction(
+            String group,
+            String memberId,
+            Optional<String> groupInstanceId,
+            int generationOrEpoch,
+            List<OffsetToCommit> offsets)
             implements GroupRequest {}
 
     /** An offset to commit; {@code leaderEpoch} is -1 when unknown. */
@@ -140,7 +151,7 @@ public sealed interface GroupRequest {
             Optional<String> subscribedRegex,
             Optional<String> serverAssignor,
             Optional<Map<UUID, Set<Integer>>> owned)
-            implements GroupRequest {}
+            implements GroupRequest, MemberHeartbeat {}
 
     /** A request about a group whose members share partitions (KIP-932). */
     sealed interface OfShareGroup extends GroupRequest {}
@@ -192,4 +203,48 @@ public sealed interface GroupRequest {
 
     /** DeleteShareGroupOffsets: the group, which must have no members, forgets its progress in these topics. */
     record ForgetShares(String group, Set<String> topics) implements OfShareGroup {}
+
+    /**
+     * StreamsGroupHeartbeat (KIP-1071).
+     *
+     * @param memberEpoch as in {@link ConsumerHeartbeat}
+     * @param topology of a member that joins
+     * @param endpointsEpoch the epoch of the endpoints that the member knows
+     * @param shutdown whether the member asks all instances of the application to stop
+     */
+    record StreamsHeartbeat(
+            String group,
+            String memberId,
+            int memberEpoch,
+            StreamsClient client,
+            Optional<Topology> topology,
+            TaskReport tasks,
+            int endpointsEpoch,
+            boolean shutdown)
+            implements GroupRequest, MemberHeartbeat {
+
+        @Override
+        public Optional<String> groupInstanceId() {
+            return client.instanceId();
+        }
+
+        @Override
+        public Optional<String> rack() {
+            return client.rack();
+        }
+
+        @Override
+        public OptionalInt rebalanceTimeoutMs() {
+            return client.rebalanceTimeoutMs().map(OptionalInt::of).orElse(OptionalInt.empty());
+        }
+    }
+
+    /** The tasks that a member runs, and the changelog offsets of its state; each is absent when it has not changed. */
+    record TaskReport(
+            Optional<Map<TaskRole, Set<Integer>>> owned,
+            Optional<Map<Task, Long>> offsets,
+            Optional<Map<Task, Long>> endOffsets) {}
+
+    /** StreamsGroupDescribe, for one group. */
+    record DescribeStreams(String group) implements GroupRequest {}
 }

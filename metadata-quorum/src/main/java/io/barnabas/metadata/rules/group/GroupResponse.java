@@ -1,6 +1,11 @@
 package io.barnabas.metadata.rules.group;
 
 import com.google.protobuf.ByteString;
+import io.barnabas.metadata.rules.group.streams.StreamsClient;
+import io.barnabas.metadata.rules.group.streams.StreamsStatus;
+import io.barnabas.metadata.rules.group.streams.Task;
+import io.barnabas.metadata.rules.group.streams.TaskRole;
+import io.barnabas.metadata.rules.group.streams.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,4 +140,38 @@ public sealed interface GroupResponse {
 
     /** To {@link GroupRequest.ForgetShares}: the topics in which the group had progress. */
     record SharesForgotten(Set<String> topics) implements GroupResponse {}
+
+    /**
+     * To {@link GroupRequest.StreamsHeartbeat} of a member that joins or stays; one that leaves gets {@link Done}.
+     *
+     * @param assignment absent when the member knows it
+     * @param endpoints absent when the member knows them
+     * @param missingTopics the internal topics that the caller is to create, with the member's permissions
+     */
+    record StreamsHeartbeatDone(
+            int memberEpoch,
+            GroupSettings.Streams settings,
+            List<StreamsStatus> statuses,
+            Optional<Map<TaskRole, Set<Integer>>> assignment,
+            int endpointsEpoch,
+            Optional<List<EndpointPartitions>> endpoints,
+            Map<String, Topology.InternalTopic> missingTopics)
+            implements GroupResponse {}
+
+    /** The partitions, by topic, whose state an instance of a Streams application can be asked for. */
+    record EndpointPartitions(
+            StreamsClient.Endpoint endpoint, Map<String, Set<Integer>> active, Map<String, Set<Integer>> standby) {}
+
+    /** To {@link GroupRequest.DescribeStreams}. */
+    record StreamsDescription(
+            String group,
+            String state,
+            int groupEpoch,
+            int assignmentEpoch,
+            Topology topology,
+            List<StreamsMember> members)
+            implements GroupResponse {}
+
+    /** A member of a Streams group as described, with the changelog offsets that it has reported to this coordinator. */
+    record StreamsMember(GroupRecord.StreamsMemberState state, Map<Task, Long> offsets, Map<Task, Long> endOffsets) {}
 }

@@ -5,18 +5,19 @@ package io.barnabas.metadata.rules.group;
  *
  * @param protocolType {@code consumer}, {@code connect}, ..., empty for a group that only commits
  * @param state Kafka's name of the state: Empty, PreparingRebalance, CompletingRebalance, Stable, Assigning,
- *     Reconciling, Dead
+ *     Reconciling, NotReady, Dead
  * @param type the kind of group
  */
 public record GroupSummary(String group, String protocolType, String state, Type type) {
 
     /**
      * The kind of group: a member assigns the partitions, or the coordinator does (KIP-848), which may give one to
-     * several members (KIP-932).
+     * several members (KIP-932) or assign the tasks of Kafka Streams (KIP-1071).
      */
     public enum Type {
         CLASSIC,
         CONSUMER,
-        SHARE
+        SHARE,
+        STREAMS
     }
 }

@@ -1,12 +1,11 @@
 package io.barnabas.metadata.rules.group;
 
-import io.barnabas.metadata.rules.group.ConsumerMember.State;
+import io.barnabas.metadata.rules.group.MemberAssignment.State;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.BiPredicate;
 
 /**
@@ -19,12 +18,12 @@ import java.util.function.BiPredicate;
  * @param heldByOther whether another member may be using a partition
  * @param said the partitions that the member says it uses
  */
-record MemberReconciliation(
+record MemberReconciliation<K>(
         int targetEpoch,
-        Map<UUID, Set<Integer>> target,
-        Set<UUID> subscribed,
-        BiPredicate<UUID, Integer> heldByOther,
-        Said said) {
+        Map<K, Set<Integer>> target,
+        Set<K> subscribed,
+        BiPredicate<K, Integer> heldByOther,
+        Said<K> said) {
 
     /**
      * The partitions that a member says it uses.
@@ -34,10 +33,10 @@ record MemberReconciliation(
      *     may meanwhile take partitions that it was told of before: the Java client confirms that it has none of a
      *     topic whose id it cannot resolve yet, and takes its share as soon as it can
      */
-    record Said(Optional<Map<UUID, Set<Integer>>> owned, boolean joins) {}
+    record Said<K>(Optional<Map<K, Set<Integer>>> owned, boolean joins) {}
 
     /** Returns the member after the step, unchanged when it has to wait. */
-    ConsumerMember step(ConsumerMember member) {
+    MemberAssignment<K> step(MemberAssignment<K> member) {
         boolean waits = member.state() == State.UNREVOKED && uses(member.revoking());
         if (waits) {
             return unsubscribed(member);
@@ -49,33 +48,33 @@ record MemberReconciliation(
     }
 
     /** Takes partitions of topics that the member no longer subscribes to away at once, not only with the next target. */
-    private ConsumerMember unsubscribed(ConsumerMember member) {
-        Map<UUID, Set<Integer>> kept = PartitionSets.ofTopics(member.assigned(), subscribed);
+    private MemberAssignment<K> unsubscribed(MemberAssignment<K> member) {
+        Map<K, Set<Integer>> kept = PartitionSets.ofTopics(member.assigned(), subscribed);
         if (kept.equals(member.assigned())) {
             return member;
         }
-        Map<UUID, Set<Integer>> revoking =
+        Map<K, Set<Integer>> revoking =
                 PartitionSets.union(member.revoking(), PartitionSets.without(member.assigned(), kept));
         return mayUse(revoking)
                 ? member.moved(member.epoch(), State.UNREVOKED, kept, revoking)
                 : member.moved(member.epoch(), member.state(), kept, Map.of());
     }
 
-    private ConsumerMember towardsTarget(ConsumerMember member) {
-        Map<UUID, Set<Integer>> wanted = PartitionSets.ofTopics(target, subscribed);
-        Map<UUID, Set<Integer>> kept = PartitionSets.common(member.assigned(), wanted);
-        Map<UUID, Set<Integer>> revoking = PartitionSets.without(member.assigned(), kept);
+    private MemberAssignment<K> towardsTarget(MemberAssignment<K> member) {
+        Map<K, Set<Integer>> wanted = PartitionSets.ofTopics(target, subscribed);
+        Map<K, Set<Integer>> kept = PartitionSets.common(member.assigned(), wanted);
+        Map<K, Set<Integer>> revoking = PartitionSets.without(member.assigned(), kept);
         if (mayUse(revoking)) {
             return member.moved(member.epoch(), State.UNREVOKED, kept, revoking);
         }
-        Map<UUID, Set<Integer>> missing = PartitionSets.without(wanted, kept);
-        Map<UUID, Set<Integer>> free = free(missing);
+        Map<K, Set<Integer>> missing = PartitionSets.without(wanted, kept);
+        Map<K, Set<Integer>> free = free(missing);
         State next = free.equals(missing) ? State.STABLE : State.UNRELEASED;
         return member.moved(targetEpoch, next, PartitionSets.union(kept, free), Map.of());
     }
 
-    private Map<UUID, Set<Integer>> free(Map<UUID, Set<Integer>> partitions) {
-        Map<UUID, Set<Integer>> held = new HashMap<>();
+    private Map<K, Set<Integer>> free(Map<K, Set<Integer>> partitions) {
+        Map<K, Set<Integer>> held = new HashMap<>();
         partitions.forEach((topic, numbers) -> numbers.forEach(number -> {
             if (heldByOther.test(topic, number)) {
                 held.computeIfAbsent(topic, any -> new TreeSet<>()).add(number);
@@ -85,12 +84,12 @@ record MemberReconciliation(
     }
 
     /** Whether the member may be using one of the partitions, which it has not been told to give up yet. */
-    private boolean mayUse(Map<UUID, Set<Integer>> partitions) {
+    private boolean mayUse(Map<K, Set<Integer>> partitions) {
         return said.joins() ? uses(partitions) : !partitions.isEmpty();
     }
 
     /** Whether the member may still be using one of the partitions, which it was told to give up. */
-    private boolean uses(Map<UUID, Set<Integer>> partitions) {
+    private boolean uses(Map<K, Set<Integer>> partitions) {
         return !partitions.isEmpty()
                 && (said.owned().isEmpty()
                         || !PartitionSets.common(partitions, said.owned().get()).isEmpty());

@@ -77,7 +77,8 @@ final class OffsetRules {
                                 request.groupInstanceId(),
                                 request.generationOrEpoch(),
                                 Optional.empty(),
-                                List.of()),
+                                request.offsets(),
+                                true),
                         turn))
                 // Members know their generation before they have its assignment, and the records that they have read
                 // count.

@@ -4,20 +4,19 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 
-/** Set operations on partitions by topic id; a topic without partitions is never in a result. */
+/** Set operations on partitions by topic id, or on tasks by subtopology; a topic without partitions is never in a result. */
 final class PartitionSets {
 
     private PartitionSets() {}
 
-    static boolean contains(Map<UUID, Set<Integer>> all, UUID topic, int partition) {
+    static <K> boolean contains(Map<K, Set<Integer>> all, K topic, int partition) {
         return all.getOrDefault(topic, Set.of()).contains(partition);
     }
 
     /** Returns the partitions that are in both. */
-    static Map<UUID, Set<Integer>> common(Map<UUID, Set<Integer>> one, Map<UUID, Set<Integer>> other) {
-        Map<UUID, Set<Integer>> result = new HashMap<>();
+    static <K> Map<K, Set<Integer>> common(Map<K, Set<Integer>> one, Map<K, Set<Integer>> other) {
+        Map<K, Set<Integer>> result = new HashMap<>();
         one.forEach((topic, partitions) -> {
             Set<Integer> both = new TreeSet<>(partitions);
             both.retainAll(other.getOrDefault(topic, Set.of()));
@@ -27,8 +26,8 @@ final class PartitionSets {
     }
 
     /** Returns the partitions that are in the first and not in the second. */
-    static Map<UUID, Set<Integer>> without(Map<UUID, Set<Integer>> all, Map<UUID, Set<Integer>> taken) {
-        Map<UUID, Set<Integer>> result = new HashMap<>();
+    static <K> Map<K, Set<Integer>> without(Map<K, Set<Integer>> all, Map<K, Set<Integer>> taken) {
+        Map<K, Set<Integer>> result = new HashMap<>();
         all.forEach((topic, partitions) -> {
             Set<Integer> left = new TreeSet<>(partitions);
             left.removeAll(taken.getOrDefault(topic, Set.of()));
@@ -38,8 +37,8 @@ final class PartitionSets {
     }
 
     /** Returns the partitions that are in either. */
-    static Map<UUID, Set<Integer>> union(Map<UUID, Set<Integer>> one, Map<UUID, Set<Integer>> other) {
-        Map<UUID, Set<Integer>> result = new HashMap<>();
+    static <K> Map<K, Set<Integer>> union(Map<K, Set<Integer>> one, Map<K, Set<Integer>> other) {
+        Map<K, Set<Integer>> result = new HashMap<>();
         one.forEach((topic, partitions) -> putUnlessEmpty(result, topic, new TreeSet<>(partitions)));
         other.forEach((topic, partitions) -> {
             if (!partitions.isEmpty()) {
@@ -50,8 +49,8 @@ final class PartitionSets {
     }
 
     /** Returns the partitions of these topics. */
-    static Map<UUID, Set<Integer>> ofTopics(Map<UUID, Set<Integer>> all, Set<UUID> topics) {
-        Map<UUID, Set<Integer>> result = new HashMap<>();
+    static <K> Map<K, Set<Integer>> ofTopics(Map<K, Set<Integer>> all, Set<K> topics) {
+        Map<K, Set<Integer>> result = new HashMap<>();
         all.forEach((topic, partitions) -> {
             if (topics.contains(topic)) {
                 putUnlessEmpty(result, topic, new TreeSet<>(partitions));
@@ -60,7 +59,7 @@ final class PartitionSets {
         return result;
     }
 
-    private static void putUnlessEmpty(Map<UUID, Set<Integer>> result, UUID topic, Set<Integer> partitions) {
+    private static <K> void putUnlessEmpty(Map<K, Set<Integer>> result, K topic, Set<Integer> partitions) {
         if (!partitions.isEmpty()) {
             result.put(topic, partitions);
         }

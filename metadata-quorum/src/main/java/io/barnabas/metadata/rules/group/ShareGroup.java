@@ -247,8 +247,9 @@ final class ShareGroup implements Group {
     }
 
     @Override
-    public void loaded(long nowMs) {
-        int timeoutMs = groups.settings().share().sessionTimeoutMs();
+    public void loaded(Turn turn) {
+        long nowMs = turn.nowMs();
+        int timeoutMs = sessionTimeoutMs(turn.image());
         members.keySet().forEach(member -> groups.deadlines().set(id, Kind.SESSION, member, nowMs + timeoutMs));
     }
 
@@ -257,33 +258,6 @@ final class ShareGroup implements Group {
         if (members.containsKey(deadline.member())) {
             remove(deadline.member(), turn);
         }
-    }
-
-    @Override
-    public void join(GroupRequest.Join request, long ticket, Turn turn) {
-        refuseClassic(ticket, turn);
-    }
-
-    @Override
-    public void sync(GroupRequest.Sync request, long ticket, Turn turn) {
-        refuseClassic(ticket, turn);
-    }
-
-    @Override
-    public void heartbeat(GroupRequest.Heartbeat request, long ticket, Turn turn) {
-        refuseClassic(ticket, turn);
-    }
-
-    @Override
-    public void leave(GroupRequest.Leave request, long ticket, Turn turn) {
-        refuseClassic(ticket, turn);
-    }
-
-    private void refuseClassic(long ticket, Turn turn) {
-        turn.fail(
-                ticket,
-                GroupError.INCONSISTENT_GROUP_PROTOCOL,
-                "Group " + id + " is a share group; only share consumers can join it.");
     }
 
     @Override

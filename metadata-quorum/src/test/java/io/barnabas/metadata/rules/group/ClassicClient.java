@@ -150,7 +150,8 @@ final class ClassicClient {
                 joined.generation(),
                 Optional.empty(),
                 List.of(new GroupRequest.OffsetToCommit(
-                        shard.image().topic(topic).orElseThrow().id(), topic, 0, offset, -1, ""))));
+                        shard.image().topic(topic).orElseThrow().id(), topic, 0, offset, -1, "")),
+                true));
     }
 
     String memberId() {

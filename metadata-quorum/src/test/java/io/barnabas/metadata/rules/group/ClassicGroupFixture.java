@@ -52,6 +52,7 @@ abstract class ClassicGroupFixture {
                 new GroupSettings.Classic(6_000, 1_800_000, initialDelayMs, maxSize),
                 GroupSettings.DEFAULT.consumer(),
                 GroupSettings.DEFAULT.share(),
-                GroupSettings.DEFAULT.offsets());
+                GroupSettings.DEFAULT.offsets(),
+                GroupSettings.DEFAULT.streams());
     }
 }

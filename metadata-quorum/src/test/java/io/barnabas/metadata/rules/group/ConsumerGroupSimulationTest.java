@@ -202,7 +202,7 @@ class ConsumerGroupSimulationTest {
             records.forEach(record -> order.put(record, random.nextInt()));
             records.sort(Comparator.comparing(order::get));
             records.forEach(machine::replay);
-            machine.loaded(nowMs);
+            machine.loaded(nowMs, MetadataImage.EMPTY);
         }
 
         private void tick(long ms) {
@@ -250,6 +250,7 @@ class ConsumerGroupSimulationTest {
         /** As a store does: the newest value of each key. */
         private void store(GroupRecord.Membership record) {
             switch (record) {
+                case GroupRecord.OfStreamsGroup other -> throw new AssertionError(other);
                 case GroupRecord.ConsumerGroupState state -> {
                     assertThat(state.groupEpoch()).isGreaterThanOrEqualTo(groupEpoch);
                     assertThat(state.assignmentEpoch()).isBetween(assignmentEpoch, state.groupEpoch());

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.metadata.rules.group.GroupRequest.CommitOffsets;
 import io.barnabas.metadata.rules.group.GroupRequest.OffsetToCommit;
 import io.barnabas.metadata.rules.group.GroupSettings.Migration;
+import io.barnabas.metadata.rules.image.ConfigResource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,37 @@ class ConsumerGroupTest {
         assertThat(rig.beat("a").joining("t").epoch(1).done().assignment())
                 .as("a heartbeat with everything is answered with everything")
                 .contains(Map.of(topic, set(0, 1, 2)));
+    }
+
+    @Test
+    void theSettingsOfAGroupHoldAlsoUnderANewCoordinator() {
+        rig.topic("t", 2);
+        rig.image = rig.image.withConfigs(
+                new ConfigResource.Group("g"),
+                Map.of(
+                        "consumer.session.timeout.ms",
+                        " 60000",
+                        "consumer.heartbeat.interval.ms",
+                        "7000",
+                        "consumer.assignment.interval.ms",
+                        "1000"));
+        assertThat(rig.beat("a").joining("t").done().heartbeatIntervalMs()).isEqualTo(7_000);
+        rig.beat("b").joining("t").done();
+        assertThat(rig.state()).isEqualTo("Assigning");
+        rig.pass(1_000);
+        assertThat(rig.beat("b").epoch(1).done().memberEpoch()).isEqualTo(2);
+        rig.failOver();
+        rig.pass(59_999);
+        assertThat(rig.describe().members()).hasSize(2);
+        rig.pass(1);
+        assertThat(rig.state()).isEqualTo("Empty");
+    }
+
+    @Test
+    void membersCannotCommitWithVersionsFromBeforeEpochs() {
+        rig.beat("a").joining("t").done();
+        assertThat(rig.send(new CommitOffsets("g", "a", Optional.empty(), 1, Optional.empty(), List.of(), false)))
+                .hasFieldOrPropertyWithValue("error", GroupError.UNSUPPORTED_VERSION);
     }
 
     @Test
@@ -331,7 +363,8 @@ class ConsumerGroupTest {
                 Optional.empty(),
                 epoch,
                 Optional.empty(),
-                List.of(new OffsetToCommit(topic, "t", partition, 5, -1, "")))));
+                List.of(new OffsetToCommit(topic, "t", partition, 5, -1, "")),
+                true)));
     }
 
     private Optional<GroupError> read(String memberId, int epoch) {

@@ -72,9 +72,10 @@ final class ConsumerRig {
         GroupSettings normal = GroupSettings.DEFAULT;
         return new GroupSettings(
                 normal.classic(),
-                new GroupSettings.Consumer(45_000, 5_000, maxSize, 600_000, migration),
+                new GroupSettings.Consumer(45_000, 5_000, maxSize, 600_000, migration, 0),
                 normal.share(),
-                normal.offsets());
+                normal.offsets(),
+                GroupSettings.DEFAULT.streams());
     }
 
     private GroupMachine newMachine() {
@@ -85,7 +86,7 @@ final class ConsumerRig {
     void failOver() {
         machine = newMachine();
         log.forEach(record -> machine.replay((GroupRecord.Membership) record));
-        machine.loaded(nowMs);
+        machine.loaded(nowMs, image);
     }
 
     /** Creates a topic, or gives it more partitions. */

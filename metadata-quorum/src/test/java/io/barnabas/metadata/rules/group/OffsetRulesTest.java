@@ -5,6 +5,7 @@ import static io.barnabas.metadata.rules.group.ClassicClient.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ class OffsetRulesTest {
 
     private GroupResponse commitAs(String memberId, int generation, GroupRequest.OffsetToCommit... offsets) {
         return shard.call(new GroupRequest.CommitOffsets(
-                "g", memberId, Optional.empty(), generation, Optional.empty(), List.of(offsets)));
+                "g", memberId, Optional.empty(), generation, Optional.empty(), List.of(offsets), true));
     }
 
     /** Commits as a client outside of any group. */
@@ -131,8 +132,8 @@ class OffsetRulesTest {
                 String memberId, String instance, int generation, GroupError expected) {
             member(client().instance("i"));
 
-            GroupResponse answer = shard.call(
-                    new GroupRequest.CommitInTransaction("g", memberId, Optional.ofNullable(instance), generation));
+            GroupResponse answer = shard.call(new GroupRequest.CommitInTransaction(
+                    "g", memberId, Optional.ofNullable(instance), generation, List.of()));
 
             assertThat(answer instanceof GroupResponse.Failed failed ? failed.error() : null)
                     .isEqualTo(expected);
@@ -160,7 +161,7 @@ class OffsetRulesTest {
                     .isEqualTo(GroupError.REBALANCE_IN_PROGRESS);
             assertThat(offsets()).containsExactly(1L);
             assertThat(shard.call(new GroupRequest.CommitInTransaction(
-                            "g", leader.memberId(), Optional.empty(), leader.generation())))
+                            "g", leader.memberId(), Optional.empty(), leader.generation(), List.of())))
                     .as("a transaction may, as in Kafka")
                     .isEqualTo(new GroupResponse.Done());
         }
@@ -344,7 +345,7 @@ class OffsetRulesTest {
         @Test
         void whenTheClientSaidSo() {
             shard.call(new GroupRequest.CommitOffsets(
-                    "g", "", Optional.empty(), -1, Optional.of(60_000L), List.of(at("t", 0, 1, ""))));
+                    "g", "", Optional.empty(), -1, Optional.of(60_000L), List.of(at("t", 0, 1, "")), true));
             commit(at("t", 1, 2, ""));
             shard.pass(OFFSETS.checkIntervalMs());
 
@@ -357,7 +358,8 @@ class OffsetRulesTest {
                     GroupSettings.DEFAULT.classic(),
                     GroupSettings.DEFAULT.consumer(),
                     GroupSettings.DEFAULT.share(),
-                    new GroupSettings.Offsets(4_096, 3_600_000, 60_000)));
+                    new GroupSettings.Offsets(4_096, 3_600_000, 60_000),
+                    GroupSettings.DEFAULT.streams()));
             commit(at("t", 0, 1, ""), at("u", 0, 2, ""));
             ClassicClient member = member(client());
             heartbeatsFor(member, 3_600_000 + 2 * OFFSETS.checkIntervalMs());
@@ -372,7 +374,8 @@ class OffsetRulesTest {
                     GroupSettings.DEFAULT.classic(),
                     GroupSettings.DEFAULT.consumer(),
                     GroupSettings.DEFAULT.share(),
-                    new GroupSettings.Offsets(4_096, 60_000, 60_000)));
+                    new GroupSettings.Offsets(4_096, 60_000, 60_000),
+                    GroupSettings.DEFAULT.streams()));
             commit(at("u", 0, 2, ""));
             ClassicClient member = member(client().protocols(protocol("range", bytes("?"))));
             heartbeatsFor(member, 2 * OFFSETS.checkIntervalMs());
@@ -386,12 +389,13 @@ class OffsetRulesTest {
                     GroupSettings.DEFAULT.classic(),
                     GroupSettings.DEFAULT.consumer(),
                     GroupSettings.DEFAULT.share(),
-                    new GroupSettings.Offsets(4_096, 60_000, 60_000));
+                    new GroupSettings.Offsets(4_096, 60_000, 60_000),
+                    GroupSettings.DEFAULT.streams());
             StoredGroups store = new StoredGroups();
             GroupMachine machine = new GroupMachine(soon, store, UUID::randomUUID);
-            machine.loaded(0);
+            machine.loaded(0, MetadataImage.EMPTY);
             GroupRequest commit = new GroupRequest.CommitOffsets(
-                    "g", "", Optional.empty(), -1, Optional.empty(), List.of(at("t", 0, 1, "")));
+                    "g", "", Optional.empty(), -1, Optional.empty(), List.of(at("t", 0, 1, "")), true);
             machine.handle(commit, 1, 0, shard.image()).records().forEach(store::apply);
             machine.handle(commit, 2, 59_999, shard.image());
 

@@ -243,10 +243,11 @@ final class RandomGroups {
                         new GroupSettings.Classic(6_000, 1_800_000, 3_000, Integer.MAX_VALUE),
                         GroupSettings.DEFAULT.consumer(),
                         GroupSettings.DEFAULT.share(),
-                        GroupSettings.DEFAULT.offsets()),
+                        GroupSettings.DEFAULT.offsets(),
+                        GroupSettings.DEFAULT.streams()),
                 store,
                 () -> new UUID(random.nextLong(), random.nextLong()));
         store.memberships().forEach(machine::replay);
-        machine.loaded(nowMs);
+        machine.loaded(nowMs, MetadataImage.EMPTY);
     }
 }

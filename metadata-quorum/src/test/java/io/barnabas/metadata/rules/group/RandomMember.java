@@ -237,7 +237,7 @@ final class RandomMember {
         GroupRequest.OffsetToCommit position =
                 new GroupRequest.OffsetToCommit(RandomGroups.TOPIC_ID, RandomGroups.TOPIC, partition, offset, -1, "");
         GroupRequest.CommitOffsets request = new GroupRequest.CommitOffsets(
-                group, memberId, instanceId, generation, Optional.empty(), List.of(position));
+                group, memberId, instanceId, generation, Optional.empty(), List.of(position), true);
         world.send(request, response -> {
             if (response.isPresent() && response.get() instanceof GroupResponse.OffsetsChanged) {
                 boolean stale = generation >= 0 && generation < newest && incarnation == world.incarnation(group);

@@ -123,10 +123,11 @@ class ShareGroupTest {
                         true,
                         true)))
                 .isEqualTo(GroupError.INCONSISTENT_GROUP_PROTOCOL);
-        assertThat(error(new GroupRequest.CommitOffsets(GROUP, "", Optional.empty(), -1, Optional.empty(), List.of())))
+        assertThat(error(new GroupRequest.CommitOffsets(
+                        GROUP, "", Optional.empty(), -1, Optional.empty(), List.of(), true)))
                 .isEqualTo(GroupError.GROUP_ID_NOT_FOUND);
         assertThat(shard.call(new GroupRequest.CommitOffsets(
-                        "classic", "", Optional.empty(), -1, Optional.empty(), List.of(offset()))))
+                        "classic", "", Optional.empty(), -1, Optional.empty(), List.of(offset()), true)))
                 .isInstanceOf(GroupResponse.OffsetsChanged.class);
         assertThat(error(new GroupRequest.ShareHeartbeat(
                         "classic", "a", 0, Optional.empty(), "", "", Optional.of(Set.of("t")))))

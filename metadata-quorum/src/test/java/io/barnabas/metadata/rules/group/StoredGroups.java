@@ -33,6 +33,10 @@ final class StoredGroups implements CommittedOffsets {
             case GroupRecord.MembershipRemoved removed ->
                 group.values().removeIf(value -> !(value instanceof GroupRecord.CommittedOffset));
             case GroupRecord.GroupRemoved removed -> byGroup.remove(removed.group());
+            case GroupRecord.StreamsGroupState r -> group.put(List.of("streams"), r);
+            case GroupRecord.StreamsTopology r -> group.put(List.of("topology"), r);
+            case GroupRecord.StreamsMemberState r -> group.put(List.of("thread", r.memberId()), r);
+            case GroupRecord.StreamsMemberRemoved r -> group.remove(List.of("thread", r.memberId()));
             case GroupRecord.ShareGroupState state -> group.put(List.of("share"), state);
             case GroupRecord.ShareMemberState state -> group.put(List.of("sharer", state.memberId()), state);
             case GroupRecord.ShareMemberRemoved removed -> group.remove(List.of("sharer", removed.memberId()));

@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -22,7 +23,7 @@ final class TestShard {
     private final List<GroupRecord> records = new ArrayList<>();
     private GroupSettings settings;
     private GroupMachine machine;
-    private MetadataImage image = MetadataImage.EMPTY;
+    private MetadataImage image = MetadataImage.EMPTY.withFeatureLevel(FeatureLevels.NEWEST);
     private long nowMs = 1_000_000;
     private long tickets;
     private long randomIds;
@@ -40,7 +41,7 @@ final class TestShard {
     void restart() {
         machine = new GroupMachine(settings, store, () -> new UUID(0, ++randomIds));
         store.memberships().forEach(machine::replay);
-        machine.loaded(nowMs);
+        machine.loaded(nowMs, image);
     }
 
     void settings(GroupSettings changed) {
@@ -123,6 +124,10 @@ final class TestShard {
                 image.nextProducerId(),
                 image.coordinators());
         take(machine.topicsDeleted(Set.of(name), nowMs));
+    }
+
+    void image(MetadataImage changed) {
+        image = changed;
     }
 
     GroupMachine machine() {

@@ -26,10 +26,12 @@ async function describe(name) {
   const members = isQueue(group)
     ? await kafka('SHARE_GROUP_DESCRIBE', { groupIds: [name] }, { node: group.coordinator })
     : group.groupType === 'consumer' ? await kafka('CONSUMER_GROUP_DESCRIBE', { groupIds: [name] }, { node: group.coordinator })
+    : group.groupType === 'streams' ? await kafka('STREAMS_GROUP_DESCRIBE', { groupIds: [name] }, { node: group.coordinator })
     : await kafka('DESCRIBE_GROUPS', { groups: [name] }, { node: group.coordinator, version: 5 })
   const { all: reports } = await everywhere(known, node => get(`api/v1/clients?node=${node}`).then(report => report.clients))
   const reasons = new Map(reports.map(client => [client.clientId, client]))
-  return { ...group, members: members.groups[0].members.map(member => ({ ...member, report: reasons.get(member.clientId) })) }
+  const [{ topology, members: all }] = members.groups
+  return { ...group, topology, members: all.map(member => ({ ...member, report: reasons.get(member.clientId) })) }
 }
 
 /** What the group had to read in the last hour, as its coordinator remembers, and since somebody looks at it. */
@@ -75,11 +77,28 @@ export function Group({ name }) {
       { name: 'What strikes', show: member => member.report
         ? member.report.reason ? html`<span class="warn-text">${member.report.reason}</span>` : 'nothing'
         : html`<span class="soft">reports nothing yet</span>` },
+      ...group.topology ? [
+        { name: 'Active tasks', show: member => tasks(member.assignment.activeTasks) },
+        { name: 'Standby tasks', show: member => tasks(member.assignment.standbyTasks) }
+      ] : [],
       { name: 'Address', show: member => member.clientHost },
       { name: 'Member', show: member => html`<span class="mono soft">${member.memberId}</span>` }
     ]} /></div>
+    ${group.topology && html`<${Topology} parts=${group.topology.subtopologies} />`}
     <${Command} words=${['group', isQueue(group) ? 'describe' : 'lag', name]} />`}</>`
 }
+
+const tasks = all => all.flatMap(({ subtopologyId, partitions }) => partitions.map(one => `${subtopologyId}_${one}`)).join(' ') || '–'
+
+const topicLinks = names => names.map(name => html`<div><a href=${`#/topics/${encodeURIComponent(name)}`}>${name}</a></div>`)
+
+const Topology = ({ parts }) => html`<div class="card"><h2>Topology</h2>
+  <${Table} empty="The application reads no topics." rows=${parts} id=${part => part.subtopologyId} columns=${[
+    { name: 'Subtopology', show: part => part.subtopologyId },
+    { name: 'Reads', show: part => topicLinks([...part.sourceTopics, ...part.repartitionSourceTopics.map(topic => topic.name)]) },
+    { name: 'Repartitions to', show: part => topicLinks(part.repartitionSinkTopics) },
+    { name: 'Changelogs', show: part => topicLinks(part.stateChangelogTopics.map(topic => topic.name)) }
+  ]} /></div>`
 
 const placeOf = one => `${one.topic}-${one.partition}`
 

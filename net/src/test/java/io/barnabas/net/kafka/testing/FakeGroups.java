@@ -12,6 +12,7 @@ import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
 import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.metadata.rules.group.GroupSummary;
 import io.barnabas.metadata.rules.group.Step;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.transaction.TransactionMachine;
 import io.barnabas.metadata.rules.transaction.TransactionRecord;
 import io.barnabas.metadata.rules.transaction.TransactionRequest;
@@ -43,7 +44,8 @@ public final class FakeGroups implements GroupCoordinator, CommittedOffsets {
             new GroupSettings.Classic(100, 1_800_000, 0, 10),
             GroupSettings.DEFAULT.consumer(),
             GroupSettings.DEFAULT.share(),
-            GroupSettings.DEFAULT.offsets());
+            GroupSettings.DEFAULT.offsets(),
+            GroupSettings.DEFAULT.streams());
 
     private record Key(String group, String topic, int partition) {
         private static final Comparator<Key> ORDER =
@@ -66,7 +68,7 @@ public final class FakeGroups implements GroupCoordinator, CommittedOffsets {
 
     public FakeGroups(MetadataQuorum quorum) {
         this.quorum = quorum;
-        machine.loaded(nowMs);
+        machine.loaded(nowMs, MetadataImage.EMPTY);
     }
 
     @Override

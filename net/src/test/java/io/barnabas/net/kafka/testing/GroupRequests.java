@@ -14,6 +14,8 @@ import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.StreamsGroupDescribeRequestData;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -58,6 +60,8 @@ public final class GroupRequests {
                         .setRebalanceTimeoutMs(SESSION_MS)
                         .setSubscribedTopicNames(List.of(topic.name()))
                         .setTopicPartitions(List.of());
+            case STREAMS_GROUP_DESCRIBE -> new StreamsGroupDescribeRequestData().setGroupIds(List.of(group));
+            case STREAMS_GROUP_HEARTBEAT -> joinStreams("application", "member-" + version, topic.name());
             default -> ShareRequests.typical(key, version, topic);
         };
     }
@@ -128,5 +132,20 @@ public final class GroupRequests {
                 .setPartitions(
                         List.of(new OffsetDeleteRequestData.OffsetDeleteRequestPartition().setPartitionIndex(0))));
         return new OffsetDeleteRequestData().setGroupId(group).setTopics(topics);
+    }
+
+    /** A stream thread that joins with one subtopology. */
+    public static StreamsGroupHeartbeatRequestData joinStreams(String group, String memberId, String topic) {
+        var part = new StreamsGroupHeartbeatRequestData.Subtopology()
+                .setSubtopologyId("0")
+                .setSourceTopics(List.of(topic));
+        return new StreamsGroupHeartbeatRequestData()
+                .setGroupId(group)
+                .setMemberId(memberId)
+                .setRebalanceTimeoutMs(SESSION_MS)
+                .setActiveTasks(List.of())
+                .setStandbyTasks(List.of())
+                .setWarmupTasks(List.of())
+                .setTopology(new StreamsGroupHeartbeatRequestData.Topology().setSubtopologies(List.of(part)));
     }
 }

@@ -154,7 +154,11 @@ final class ConfigChanges {
             return done(flawed.error(), flawed.message());
         }
         Change.Alter alter = (Change.Alter) made;
-        Optional<String> flaw = GroupConfigs.flaw(alter.set());
+        Map<String, String> kept =
+                new HashMap<>(GroupOverrides.of(broker.quorum().image(), name));
+        alter.unset().forEach(kept::remove);
+        Optional<String> flaw =
+                GroupConfigs.flaw(alter.set(), kept, broker.settings().explicit());
         if (flaw.isPresent()) {
             return done(Errors.INVALID_CONFIG, flaw.get());
         }

@@ -56,6 +56,7 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData
             case CLASSIC -> "classic";
             case CONSUMER -> "consumer";
             case SHARE -> "share";
+            case STREAMS -> "streams";
         };
     }
 

@@ -54,7 +54,8 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
                 Coordination.present(request.groupInstanceId()),
                 request.generationIdOrMemberEpoch(),
                 request.retentionTimeMs() < 0 ? Optional.empty() : Optional.of(request.retentionTimeMs()),
-                known);
+                known,
+                context.apiVersion() >= FIRST_VERSION_WITH_MEMBER_EPOCH);
         return coordination.ask(
                 commit,
                 GroupResponse.OffsetsChanged.class,
@@ -77,7 +78,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         }
         return switch (error) {
             case GROUP_ID_NOT_FOUND -> Errors.ILLEGAL_GENERATION;
-            case STALE_MEMBER_EPOCH -> Errors.UNSUPPORTED_VERSION;
+
             default -> KafkaErrors.of(error);
         };
     }

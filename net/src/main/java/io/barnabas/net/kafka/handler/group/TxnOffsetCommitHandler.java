@@ -60,7 +60,8 @@ public final class TxnOffsetCommitHandler
                 request.groupId(),
                 request.memberId(),
                 Coordination.present(request.groupInstanceId()),
-                request.generationIdOrMemberEpoch());
+                request.generationIdOrMemberEpoch(),
+                offsets.stream().map(TxnOffsetCommitHandler::toCommit).toList());
         return coordination
                 .<Errors>ask(
                         allowed,
@@ -71,6 +72,16 @@ public final class TxnOffsetCommitHandler
                         ? commit(context, request, offsets)
                         : CompletableFuture.completedFuture(error))
                 .thenApply(error -> answer(context.access().quietly(), request, byId, error));
+    }
+
+    private static GroupRequest.OffsetToCommit toCommit(CommittedOffset offset) {
+        return new GroupRequest.OffsetToCommit(
+                offset.topicId(),
+                offset.topic(),
+                offset.partition(),
+                offset.offset(),
+                offset.leaderEpoch(),
+                offset.metadata());
     }
 
     private CompletableFuture<Errors> commit(
