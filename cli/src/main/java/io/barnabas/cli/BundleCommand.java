@@ -114,7 +114,7 @@ final class BundleCommand implements Runnable {
         for (String option : List.of("--bootstrap-server", "--client-config")) {
             if (given.hasMatchedOption(option)) {
                 arguments.add(option);
-                arguments.add(given.matchedOptionValue(option, "").toString());
+                arguments.add(given.matchedOption(option).originalStringValues().getLast());
             }
         }
         StringWriter said = new StringWriter();
