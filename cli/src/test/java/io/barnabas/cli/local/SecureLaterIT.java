@@ -58,7 +58,7 @@ class SecureLaterIT {
         Run refused = shell().runWith("a\n", "produce", "kept", "--client-config", "reader.properties");
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("may not write to kept", "barnabas acl add");
-        succeed("bundle trouble.zip --client-config reader.properties" + login);
+        succeed("bundle trouble.zip --client-config c/node-1/client.properties" + login);
         assertThat(succeed("user list" + login))
                 .contains("admin")
                 .as("a user whose password nobody has seen")
