@@ -71,7 +71,9 @@ record MemberFencing<K>(
         }
         return member.isPresent()
                 ? Optional.empty()
-                : refused(GroupError.UNKNOWN_MEMBER_ID, "'" + memberId + "' is not a member of group " + group + ".");
+                : refused(
+                        GroupError.UNKNOWN_MEMBER_ID,
+                        "Member " + memberId + " is not a member of group " + group + ".");
     }
 
     Optional<Refused> heartbeat(int epoch, Optional<Map<K, Set<Integer>>> owned) {
