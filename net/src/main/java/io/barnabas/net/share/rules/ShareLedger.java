@@ -100,8 +100,15 @@ public final class ShareLedger {
      * The number of records that a member wants.
      *
      * @param strictly whether the member takes no more; otherwise the batch that reaches the number is delivered whole
+     * @param rangeRecords the length from which an acquired range ends with its batch: the request's BatchSize
      */
-    public record Wish(int records, boolean strictly) {}
+    public record Wish(int records, boolean strictly, int rangeRecords) {
+
+        /** A wish for ranges of any length. */
+        public Wish(int records, boolean strictly) {
+            this(records, strictly, Integer.MAX_VALUE);
+        }
+    }
 
     /**
      * Acquires records for a member.
@@ -161,7 +168,7 @@ public final class ShareLedger {
                         return false;
                     }
                     last = offset + Math.min(last - offset, most - taken - 1);
-                    hold(offset, last, run.delivery().deliveries() + 1);
+                    hold(offset, last, run.delivery().deliveries() + 1, offset == batch.firstOffset());
                 }
                 offset = last + 1;
             }
@@ -173,7 +180,7 @@ public final class ShareLedger {
             return new Run(endOffset + limits.maxOpen() - open - 1, new Waiting(0, nowMs));
         }
 
-        private void hold(long first, long last, int deliveries) {
+        private void hold(long first, long last, int deliveries, boolean beginsBatch) {
             Held held = new Held(deliveries, member, nowMs + limits.lockMs());
             if (first == endOffset) {
                 append(last, held);
@@ -182,7 +189,10 @@ public final class ShareLedger {
             }
             taken += last - first + 1;
             Acquired before = acquired.isEmpty() ? null : acquired.getLast();
-            if (before != null && before.lastOffset() + 1 == first && before.deliveries() == deliveries) {
+            if (before != null
+                    && before.lastOffset() + 1 == first
+                    && before.deliveries() == deliveries
+                    && !(beginsBatch && first - before.firstOffset() >= wish.rangeRecords())) {
                 acquired.removeLast();
                 acquired.add(new Acquired(before.firstOffset(), last, deliveries));
             } else {

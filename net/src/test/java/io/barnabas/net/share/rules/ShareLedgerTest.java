@@ -82,6 +82,21 @@ class ShareLedgerTest {
     }
 
     @Test
+    void aRangeEndsWithTheBatchThatReachesTheWishedLength() {
+        assertThat(acquire(
+                        "a",
+                        new Wish(500, false, 3),
+                        batch(100, 101),
+                        batch(102, 102),
+                        batch(103, 107),
+                        batch(108, 109)))
+                .containsExactly(
+                        new ShareLedger.Acquired(100, 102, 1),
+                        new ShareLedger.Acquired(103, 107, 1),
+                        new ShareLedger.Acquired(108, 109, 1));
+    }
+
+    @Test
     void aStrictWishIsExceededByNothing() {
         assertThat(acquire("a", new Wish(3, true), batch(100, 109)))
                 .containsExactly(new ShareLedger.Acquired(100, 102, 1));

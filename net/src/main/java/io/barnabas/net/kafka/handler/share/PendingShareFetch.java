@@ -113,8 +113,7 @@ final class PendingShareFetch {
                 }
                 case SharedLeaders.Lookup.Here here -> {
                     visited.add(here.partition());
-                    Wish wish =
-                            new Wish((int) (request.maxRecords() - records), request.shareAcquireMode() == STRICTLY);
+                    Wish wish = wish((int) (request.maxRecords() - records));
                     switch (here.partition().acquire(session.member(), wish, maxBytes - bytes)) {
                         case Found.Records found -> {
                             bytes += found.records().sizeInBytes();
@@ -144,6 +143,13 @@ final class PendingShareFetch {
         } else {
             await(Math.min(waitNanos, TimeUnit.MILLISECONDS.toNanos(changeMs.orElse(Long.MAX_VALUE))));
         }
+    }
+
+    private Wish wish(int records) {
+        boolean strictly = request.shareAcquireMode() == STRICTLY;
+        return strictly || request.batchSize() <= 0
+                ? new Wish(records, strictly)
+                : new Wish(records, false, request.batchSize());
     }
 
     private static OptionalLong earlier(OptionalLong one, OptionalLong other) {
@@ -219,6 +225,11 @@ final class PendingShareFetch {
                 sliced.release();
             }
         });
+    }
+
+    /** Adds a partition to the response, even if it has no news. */
+    static void mention(SortedMap<Wanted, PartitionData> answers, Wanted partition) {
+        answers.computeIfAbsent(partition, PendingShareFetch::bare);
     }
 
     /** Adds the outcome of a member's acknowledgements to the response. */

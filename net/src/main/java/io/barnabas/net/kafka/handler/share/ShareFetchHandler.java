@@ -108,7 +108,10 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
                 .start(written);
         CompletableFuture<ShareFetchResponseData> answer = written.thenCombine(fetched, (done, partitions) -> {
             outcomes.forEach(outcome -> PendingShareFetch.tell(partitions, outcome.join()));
-            if (ends) {
+            if (request.shareSessionEpoch() == ShareSessions.INITIAL_EPOCH) {
+                // The first response of a session is a full one (KIP-932).
+                wanted(request).forEach(one -> PendingShareFetch.mention(partitions, one));
+            } else if (ends) {
                 sessions.end(request.groupId(), session);
             }
             return response(request.groupId(), partitions);
