@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.segment.SegmentWalk;
+import io.barnabas.net.kafka.testing.KafkaSocket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,11 +32,20 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidTimestampException;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -155,6 +165,39 @@ class TopicSettingsTest {
                 .isNotEmpty()
                 .allMatch(record -> record.timestamp() >= before);
         assertThat(records.getLast().timestamp()).isEqualTo(own);
+    }
+
+    @Test
+    void aBatchSentTwiceIsAnsweredWithTheTimeOfItsFirstAppend() throws Exception {
+        create("stamped", Map.of("message.timestamp.type", "LogAppendTime"));
+        send("stamped", null, "a", "the partition has a leader");
+        PartitionProduceResponse first = sendSameBatch("stamped");
+        assertThat(first.logAppendTimeMs()).isPositive();
+        assertThat(sendSameBatch("stamped")).isEqualTo(first);
+
+        create("plain", Map.of());
+        send("plain", null, "a", "the partition has a leader");
+        assertThat(sendSameBatch("plain")).isEqualTo(sendSameBatch("plain"));
+    }
+
+    private PartitionProduceResponse sendSameBatch(String topic) throws IOException {
+        MemoryRecords batch = MemoryRecords.withIdempotentRecords(
+                Compression.NONE, 77, (short) 0, 0, new SimpleRecord(5, new byte[1]));
+        ProduceRequestData request =
+                new ProduceRequestData().setAcks((short) -1).setTimeoutMs(60_000);
+        request.topicData()
+                .add(new TopicProduceData()
+                        .setName(topic)
+                        .setPartitionData(List.of(new PartitionProduceData().setRecords(batch))));
+        int port = Integer.parseInt(nodes.bootstrap().replaceAll(".*:", ""));
+        try (KafkaSocket socket = new KafkaSocket(port)) {
+            return socket.call(ApiKeys.PRODUCE, 11, request, ProduceResponseData.class)
+                    .responses()
+                    .iterator()
+                    .next()
+                    .partitionResponses()
+                    .getFirst();
+        }
     }
 
     @Test

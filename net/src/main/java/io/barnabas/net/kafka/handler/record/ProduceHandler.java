@@ -2,9 +2,11 @@ package io.barnabas.net.kafka.handler.record;
 
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
+import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.log.ProducerContext;
+import io.barnabas.log.ReadOutcome;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.Endpoint;
@@ -22,6 +24,7 @@ import io.barnabas.net.kafka.TopicTraffic;
 import io.barnabas.net.kafka.handler.HashFloodSafe;
 import io.barnabas.net.kafka.handler.NodeEndpoints;
 import io.barnabas.net.kafka.handler.Partitions;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +57,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
 
     /** The first version in which a producer's first batch adds the partition to its transaction (KIP-890). */
     private static final int FIRST_VERSION_THAT_ADDS_PARTITIONS = 12;
+
+    private static final long NO_APPEND_TIME = -1;
 
     private final Broker broker;
     private final Partitions partitions;
@@ -249,6 +254,27 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         return CompletableFuture.completedFuture(null);
     }
 
+    /**
+     * Returns the time that the leader gave a stored batch, for a producer that has sent it again. There is none when the batch
+     * has the producer's time, or cannot be read any more.
+     */
+    private static long appendTimeMs(PartitionReplica replica, long baseOffset) {
+        if (!(replica.read(baseOffset, 1, true) instanceof ReadOutcome.Records read)) {
+            return NO_APPEND_TIME;
+        }
+        try {
+            return read.records().headers().stream()
+                    .filter(stored -> stored.baseOffset() == baseOffset && stored.hasLogAppendTime())
+                    .mapToLong(BatchHeader::maxTimestamp)
+                    .findFirst()
+                    .orElse(NO_APPEND_TIME);
+        } catch (IOException e) {
+            return NO_APPEND_TIME;
+        } finally {
+            read.records().release();
+        }
+    }
+
     private void fill(
             RequestContext context, Partitions.Lookup.Led led, PartitionProduceResponse answer, AppendOutcome outcome) {
         switch (outcome) {
@@ -257,7 +283,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                         .setLogStartOffset(appended.logStartOffset())
                         .setLogAppendTimeMs(appended.logAppendTimeMs());
             case AppendOutcome.Duplicate twin ->
-                answer.setBaseOffset(twin.baseOffset()).setLogStartOffset(twin.logStartOffset());
+                answer.setBaseOffset(twin.baseOffset())
+                        .setLogStartOffset(twin.logStartOffset())
+                        .setLogAppendTimeMs(appendTimeMs(led.replica(), twin.baseOffset()));
             case AppendOutcome.Refused refused -> {
                 Errors error = errorOf(context, refused.reason());
                 answer.setErrorCode(error.code()).setErrorMessage(refused.message());
