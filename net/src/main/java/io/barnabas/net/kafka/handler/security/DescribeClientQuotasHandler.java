@@ -39,12 +39,20 @@ public final class DescribeClientQuotasHandler
         for (ComponentData component : request.components()) {
             boolean isKnown = Set.of(QuotaEntity.USER, QuotaEntity.CLIENT_ID, QuotaEntity.IP)
                     .contains(component.entityType());
-            if (!isKnown || component.matchType() < EXACT || component.matchType() > ANY) {
-                return refused("there is no quota by '" + component.entityType() + "': ask for user, client-id or ip");
+            if (component.matchType() < EXACT || component.matchType() > ANY) {
+                return refused(Errors.INVALID_REQUEST, "there is no match type " + component.matchType());
+            }
+            if (!isKnown) {
+                return refused(
+                        Errors.UNSUPPORTED_VERSION,
+                        "there is no quota by '" + component.entityType() + "': ask for user, client-id or ip");
             }
             if (wanted.put(component.entityType(), component) != null) {
-                return refused(component.entityType() + " appears twice in the request");
+                return refused(Errors.INVALID_REQUEST, component.entityType() + " appears twice in the request");
             }
+        }
+        if (wanted.containsKey(QuotaEntity.IP) && wanted.size() > 1) {
+            return refused(Errors.INVALID_REQUEST, "no quota is for an ip together with a user or a client-id");
         }
         DescribeClientQuotasResponseData response = new DescribeClientQuotasResponseData();
         response.setEntries(broker.quorum().image().security().quotas().limits().entrySet().stream()
@@ -54,9 +62,9 @@ public final class DescribeClientQuotasHandler
         return CompletableFuture.completedFuture(response);
     }
 
-    private static CompletionStage<DescribeClientQuotasResponseData> refused(String message) {
+    private static CompletionStage<DescribeClientQuotasResponseData> refused(Errors error, String message) {
         return CompletableFuture.completedFuture(new DescribeClientQuotasResponseData()
-                .setErrorCode(Errors.INVALID_REQUEST.code())
+                .setErrorCode(error.code())
                 .setErrorMessage(message)
                 .setEntries(null));
     }
