@@ -54,7 +54,7 @@ final class ClassicMembersInConsumerGroup {
         String memberId = anonymous
                 ? request.groupInstanceId().orElse(request.clientId()) + "-" + groups.randomId()
                 : request.memberId();
-        if (anonymous && request.memberIdRequired() && request.groupInstanceId().isEmpty()) {
+        if (asksForId(request)) {
             turn.answer(ticket, new GroupResponse.MemberIdRequired(memberId));
             return;
         }
@@ -83,6 +83,13 @@ final class ClassicMembersInConsumerGroup {
                         List.of()));
     }
 
+    /** Whether the request only gets a member id, with which the member joins again (KIP-394). */
+    private static boolean asksForId(GroupRequest.Join request) {
+        return request.memberId().isEmpty()
+                && request.memberIdRequired()
+                && request.groupInstanceId().isEmpty();
+    }
+
     private Optional<Group.Refused> joinRefusal(GroupRequest.Join request, Optional<Subscription> subscription) {
         GroupSettings.Classic limits = groups.settings().classic();
         boolean tooShort = request.sessionTimeoutMs() < limits.minSessionTimeoutMs();
@@ -96,7 +103,7 @@ final class ClassicMembersInConsumerGroup {
                     GroupError.INCONSISTENT_GROUP_PROTOCOL,
                     "Group " + group.id() + " uses the consumer protocol, and group.consumer.migration.policy "
                             + "does not let members of the classic protocol join.");
-        } else if (subscription.isEmpty() || !isUnderstood(request)) {
+        } else if ((subscription.isEmpty() && !asksForId(request)) || !isUnderstood(request)) {
             return refused(
                     GroupError.INCONSISTENT_GROUP_PROTOCOL,
                     "The member shares no protocol with the members of group " + group.id() + ".");

@@ -38,7 +38,7 @@ final class ConsumerGroup implements Group {
     ConsumerGroup(Groups groups, String id) {
         this.groups = groups;
         this.id = id;
-        this.state = new GroupRecord.ConsumerGroupState(id, 0, 0, 0, -1);
+        this.state = new GroupRecord.ConsumerGroupState(id, INITIAL_EPOCH, INITIAL_EPOCH, 0, -1);
         this.departures = new ConsumerDepartures(groups, this);
         this.guests = new ClassicMembersInConsumerGroup(groups, this, departures);
     }
@@ -213,7 +213,7 @@ final class ConsumerGroup implements Group {
                         member.wish().clientHost(),
                         member.wish().subscribedTopics(),
                         member.wish().subscribedRegex(),
-                        member.assigned(),
+                        PartitionSets.union(member.assigned(), member.revoking()),
                         target(member.id()),
                         member.classic().isPresent()))
                 .toList();

@@ -11,6 +11,9 @@ import java.util.function.Predicate;
  */
 sealed interface Group permits ClassicGroup, ConsumerGroup, ShareGroup, StreamsGroup {
 
+    /** The epoch of a new group before its first member, as in Kafka. Epoch 0 is that of members that join. */
+    int INITIAL_EPOCH = 1;
+
     /** The reason for which a request is refused. */
     record Refused(GroupError error, String message) {}
 

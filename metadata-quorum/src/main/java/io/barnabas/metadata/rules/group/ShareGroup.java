@@ -47,7 +47,7 @@ final class ShareGroup implements Group {
     ShareGroup(Groups groups, String id) {
         this.groups = groups;
         this.id = id;
-        this.state = new ShareGroupState(id, 0, 0, Map.of());
+        this.state = new ShareGroupState(id, INITIAL_EPOCH, 0, Map.of());
         this.progress = new ShareHolders(groups, this);
     }
 

@@ -45,8 +45,8 @@ final class StreamsGroup implements Group {
     private Topology topology = Topology.EMPTY;
 
     // The fields of the StreamsGroupState. Epoch 1 has the empty target that members get until tasks are assigned.
-    private int groupEpoch = 1;
-    private int assignmentEpoch = 1;
+    private int groupEpoch = INITIAL_EPOCH;
+    private int assignmentEpoch = INITIAL_EPOCH;
     private long inputsHash;
     private int endpointsEpoch;
     private long lastLeftMs;

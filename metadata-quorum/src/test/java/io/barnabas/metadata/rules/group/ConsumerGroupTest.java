@@ -21,18 +21,18 @@ class ConsumerGroupTest {
     private final ConsumerRig rig = new ConsumerRig();
 
     @Test
-    void theFirstMemberGetsEverythingAtEpochOne() {
+    void theFirstMemberGetsEverythingAtEpochTwo() {
         UUID topic = rig.topic("t", 3);
         var joined = rig.beat("a").joining("t").done();
         assertThat(joined.memberId()).isEqualTo("a");
-        assertThat(joined.memberEpoch()).isEqualTo(1);
+        assertThat(joined.memberEpoch()).isEqualTo(2);
         assertThat(joined.heartbeatIntervalMs()).isEqualTo(5_000);
         assertThat(joined.assignment()).contains(Map.of(topic, set(0, 1, 2)));
         assertThat(rig.state()).isEqualTo("Stable");
-        assertThat(rig.beat("a").epoch(1).done().assignment())
+        assertThat(rig.beat("a").epoch(2).done().assignment())
                 .as("nothing has changed")
                 .isEmpty();
-        assertThat(rig.beat("a").joining("t").epoch(1).done().assignment())
+        assertThat(rig.beat("a").joining("t").epoch(2).done().assignment())
                 .as("a heartbeat with everything is answered with everything")
                 .contains(Map.of(topic, set(0, 1, 2)));
     }
@@ -53,7 +53,7 @@ class ConsumerGroupTest {
         rig.beat("b").joining("t").done();
         assertThat(rig.state()).isEqualTo("Assigning");
         rig.pass(1_000);
-        assertThat(rig.beat("b").epoch(1).done().memberEpoch()).isEqualTo(2);
+        assertThat(rig.beat("b").epoch(2).done().memberEpoch()).isEqualTo(3);
         rig.failOver();
         rig.pass(59_999);
         assertThat(rig.describe().members()).hasSize(2);
@@ -64,7 +64,7 @@ class ConsumerGroupTest {
     @Test
     void membersCannotCommitWithVersionsFromBeforeEpochs() {
         rig.beat("a").joining("t").done();
-        assertThat(rig.send(new CommitOffsets("g", "a", Optional.empty(), 1, Optional.empty(), List.of(), false)))
+        assertThat(rig.send(new CommitOffsets("g", "a", Optional.empty(), 2, Optional.empty(), List.of(), false)))
                 .hasFieldOrPropertyWithValue("error", GroupError.UNSUPPORTED_VERSION);
     }
 
@@ -73,7 +73,7 @@ class ConsumerGroupTest {
         rig.topic("t", 1);
         String id = rig.beat("").joining("t").done().memberId();
         assertThat(id).isNotEmpty();
-        assertThat(rig.beat(id).epoch(1).done().memberEpoch()).isEqualTo(1);
+        assertThat(rig.beat(id).epoch(2).done().memberEpoch()).isEqualTo(2);
     }
 
     @Test
@@ -81,19 +81,22 @@ class ConsumerGroupTest {
         UUID topic = rig.topic("t", 2);
         rig.beat("a").joining("t").done();
         var joined = rig.beat("b").joining("t").done();
-        assertThat(joined.memberEpoch()).isEqualTo(2);
+        assertThat(joined.memberEpoch()).isEqualTo(3);
         assertThat(joined.assignment()).contains(Map.of());
         assertThat(rig.state()).isEqualTo("Reconciling");
 
-        var revoke = rig.beat("a").epoch(1).done();
-        assertThat(revoke.memberEpoch()).as("not before it gave up").isEqualTo(1);
+        var revoke = rig.beat("a").epoch(2).done();
+        assertThat(revoke.memberEpoch()).as("not before it gave up").isEqualTo(2);
+        assertThat(rig.describe().members().getFirst().assignment())
+                .as("shown with its owner until then")
+                .isEqualTo(Map.of(topic, set(0, 1)));
         assertThat(revoke.assignment()).contains(Map.of(topic, set(0)));
-        assertThat(rig.beat("a").epoch(1).owning(topic, 0, 1).done().memberEpoch())
-                .isEqualTo(1);
-        assertThat(rig.beat("b").epoch(2).done().assignment()).isEmpty();
+        assertThat(rig.beat("a").epoch(2).owning(topic, 0, 1).done().memberEpoch())
+                .isEqualTo(2);
+        assertThat(rig.beat("b").epoch(3).done().assignment()).isEmpty();
 
-        assertThat(rig.beat("a").epoch(1).owning(topic, 0).done().memberEpoch()).isEqualTo(2);
-        assertThat(rig.beat("b").epoch(2).done().assignment()).contains(Map.of(topic, set(1)));
+        assertThat(rig.beat("a").epoch(2).owning(topic, 0).done().memberEpoch()).isEqualTo(3);
+        assertThat(rig.beat("b").epoch(3).done().assignment()).contains(Map.of(topic, set(1)));
         assertThat(rig.state()).isEqualTo("Stable");
     }
 
@@ -102,15 +105,15 @@ class ConsumerGroupTest {
         UUID topic = rig.topic("t", 2);
         rig.beat("a").joining("t").done();
         rig.beat("b").joining("t").done();
-        var shrunk = rig.beat("a").epoch(1).owning(null).done();
-        assertThat(shrunk.memberEpoch()).isEqualTo(1);
+        var shrunk = rig.beat("a").epoch(2).owning(null).done();
+        assertThat(shrunk.memberEpoch()).isEqualTo(2);
         assertThat(shrunk.assignment()).contains(Map.of(topic, set(0)));
-        assertThat(rig.beat("b").epoch(2).done().assignment())
+        assertThat(rig.beat("b").epoch(3).done().assignment())
                 .as("a may have taken both before it was answered")
                 .isEmpty();
 
-        assertThat(rig.beat("a").epoch(1).owning(null).done().memberEpoch()).isEqualTo(2);
-        assertThat(rig.beat("b").epoch(2).done().assignment()).contains(Map.of(topic, set(1)));
+        assertThat(rig.beat("a").epoch(2).owning(null).done().memberEpoch()).isEqualTo(3);
+        assertThat(rig.beat("b").epoch(3).done().assignment()).contains(Map.of(topic, set(1)));
     }
 
     @Test
@@ -121,34 +124,34 @@ class ConsumerGroupTest {
         var left = rig.beat("a").epoch(-1).done();
         assertThat(left.memberEpoch()).isEqualTo(-1);
         assertThat(rig.state()).isEqualTo("Assigning");
-        assertThat(rig.beat("b").epoch(2).done().assignment()).contains(Map.of(topic, set(0, 1)));
+        assertThat(rig.beat("b").epoch(3).done().assignment()).contains(Map.of(topic, set(0, 1)));
         rig.beat("b").epoch(-1).done();
         assertThat(rig.state()).isEqualTo("Empty");
-        assertThat(rig.beat("b").epoch(3).error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
+        assertThat(rig.beat("b").epoch(4).error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
         assertThat(rig.beat("b").joining("t").done().memberEpoch())
                 .as("epochs go on")
-                .isEqualTo(5);
+                .isEqualTo(6);
     }
 
     @Test
     void wrongEpochsAreFenced() {
         UUID topic = rig.topic("t", 2);
         rig.beat("a").joining("t").done();
+        assertThat(rig.beat("a").epoch(3).error()).isEqualTo(GroupError.FENCED_MEMBER_EPOCH);
+        rig.beat("a").epoch(2).topics("t", "u").done();
         assertThat(rig.beat("a").epoch(2).error()).isEqualTo(GroupError.FENCED_MEMBER_EPOCH);
-        rig.beat("a").epoch(1).topics("t", "u").done();
-        assertThat(rig.beat("a").epoch(1).error()).isEqualTo(GroupError.FENCED_MEMBER_EPOCH);
-        assertThat(rig.beat("a").epoch(1).owning(topic, 0, 1).done().memberEpoch())
+        assertThat(rig.beat("a").epoch(2).owning(topic, 0, 1).done().memberEpoch())
                 .as("it may have missed the answer")
-                .isEqualTo(2);
-        assertThat(rig.beat("x").epoch(1).error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
+                .isEqualTo(3);
+        assertThat(rig.beat("x").epoch(2).error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
         assertThat(rig.beat("a").joining("t").done().memberEpoch())
                 .as("joining again is always possible")
-                .isEqualTo(3);
+                .isEqualTo(4);
     }
 
     @Test
     void aGroupThatIsNotThereIsOnlyMadeByJoining() {
-        assertThat(rig.beat("a").epoch(3).error()).isEqualTo(GroupError.GROUP_ID_NOT_FOUND);
+        assertThat(rig.beat("a").epoch(4).error()).isEqualTo(GroupError.GROUP_ID_NOT_FOUND);
         assertThat(rig.send(new GroupRequest.DescribeConsumer("x"))).isInstanceOf(GroupResponse.Failed.class);
     }
 
@@ -157,7 +160,7 @@ class ConsumerGroupTest {
         assertThat(rig.beat("a").topics("t").owning(null).error()).isEqualTo(GroupError.INVALID_REQUEST);
         assertThat(rig.beat("a").topics("t").rebalanceTimeout(9).error()).isEqualTo(GroupError.INVALID_REQUEST);
         assertThat(rig.beat("a").rebalanceTimeout(9).owning(null).error()).isEqualTo(GroupError.INVALID_REQUEST);
-        assertThat(rig.beat("").epoch(1).error()).isEqualTo(GroupError.INVALID_REQUEST);
+        assertThat(rig.beat("").epoch(2).error()).isEqualTo(GroupError.INVALID_REQUEST);
         assertThat(rig.beat("a").epoch(-2).error()).isEqualTo(GroupError.INVALID_REQUEST);
         assertThat(rig.beat("a").epoch(-3).error()).isEqualTo(GroupError.INVALID_REQUEST);
         assertThat(rig.beat("a").joining("t").instance("").error()).isEqualTo(GroupError.INVALID_REQUEST);
@@ -172,10 +175,10 @@ class ConsumerGroupTest {
         rig.beat("a").joining("t").done();
         rig.beat("b").joining("t").done();
         rig.pass(40_000);
-        rig.beat("b").epoch(2).done();
+        rig.beat("b").epoch(3).done();
         rig.pass(6_000);
-        assertThat(rig.beat("a").epoch(1).error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
-        assertThat(rig.beat("b").epoch(2).done().assignment()).contains(Map.of(topic, set(0, 1)));
+        assertThat(rig.beat("a").epoch(2).error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
+        assertThat(rig.beat("b").epoch(3).done().assignment()).contains(Map.of(topic, set(0, 1)));
     }
 
     @Test
@@ -183,11 +186,11 @@ class ConsumerGroupTest {
         rig.topic("t", 2);
         rig.beat("a").joining("t").rebalanceTimeout(10_000).done();
         rig.beat("b").joining("t").done();
-        rig.beat("a").epoch(1).done();
+        rig.beat("a").epoch(2).done();
         rig.pass(9_000);
-        rig.beat("a").epoch(1).done();
+        rig.beat("a").epoch(2).done();
         rig.pass(1_001);
-        assertThat(rig.beat("a").epoch(1).error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
+        assertThat(rig.beat("a").epoch(2).error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
     }
 
     @Test
@@ -196,7 +199,7 @@ class ConsumerGroupTest {
         small.topic("t", 2);
         small.beat("a").joining("t").done();
         assertThat(small.beat("b").joining("t").error()).isEqualTo(GroupError.GROUP_MAX_SIZE_REACHED);
-        assertThat(small.beat("a").joining("t").done().memberEpoch()).isEqualTo(1);
+        assertThat(small.beat("a").joining("t").done().memberEpoch()).isEqualTo(2);
     }
 
     @Test
@@ -210,10 +213,10 @@ class ConsumerGroupTest {
                 .contains(Map.of());
         var back = rig.beat("a2").instance("i").joining("t").done();
         assertThat(back.assignment()).contains(Map.of(topic, set(0)));
-        assertThat(back.memberEpoch()).isEqualTo(2);
-        assertThat(rig.beat("a").instance("i").epoch(1).error()).isEqualTo(GroupError.FENCED_INSTANCE_ID);
-        assertThat(rig.beat("x").instance("j").epoch(1).error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
-        assertThat(rig.describe().groupEpoch()).as("no rebalance for that").isEqualTo(2);
+        assertThat(back.memberEpoch()).isEqualTo(3);
+        assertThat(rig.beat("a").instance("i").epoch(2).error()).isEqualTo(GroupError.FENCED_INSTANCE_ID);
+        assertThat(rig.beat("x").instance("j").epoch(2).error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
+        assertThat(rig.describe().groupEpoch()).as("no rebalance for that").isEqualTo(3);
     }
 
     @Test
@@ -224,7 +227,7 @@ class ConsumerGroupTest {
         rig.pass(30_000);
         rig.beat("b").joining("t").done();
         rig.pass(16_000);
-        assertThat(rig.beat("b").epoch(2).done().assignment()).contains(Map.of(topic, set(0, 1)));
+        assertThat(rig.beat("b").epoch(3).done().assignment()).contains(Map.of(topic, set(0, 1)));
     }
 
     @Test
@@ -239,15 +242,15 @@ class ConsumerGroupTest {
         UUID topic = rig.topic("t", 1);
         rig.beat("a").joining("t", "later").done();
         rig.topic("t", 3);
-        var grown = rig.beat("a").epoch(1).done();
-        assertThat(grown.memberEpoch()).isEqualTo(2);
+        var grown = rig.beat("a").epoch(2).done();
+        assertThat(grown.memberEpoch()).isEqualTo(3);
         assertThat(grown.assignment()).contains(Map.of(topic, set(0, 1, 2)));
         UUID later = rig.topic("later", 1);
-        assertThat(rig.beat("a").epoch(2).done().assignment()).contains(Map.of(topic, set(0, 1, 2), later, set(0)));
+        assertThat(rig.beat("a").epoch(3).done().assignment()).contains(Map.of(topic, set(0, 1, 2), later, set(0)));
         rig.topic("other", 5);
-        assertThat(rig.beat("a").epoch(3).done().memberEpoch()).isEqualTo(3);
+        assertThat(rig.beat("a").epoch(4).done().memberEpoch()).isEqualTo(4);
         rig.deleteTopic("t");
-        assertThat(rig.beat("a").epoch(3).done().assignment()).contains(Map.of(later, set(0)));
+        assertThat(rig.beat("a").epoch(4).done().assignment()).contains(Map.of(later, set(0)));
     }
 
     @Test
@@ -257,9 +260,9 @@ class ConsumerGroupTest {
         assertThat(rig.beat("a").joining().regex("in-\\d").done().assignment()).contains(Map.of(one, set(0)));
         UUID two = rig.topic("in-2", 1);
         rig.topic("in-2-old", 1);
-        assertThat(rig.beat("a").epoch(1).done().assignment()).contains(Map.of(one, set(0), two, set(0)));
+        assertThat(rig.beat("a").epoch(2).done().assignment()).contains(Map.of(one, set(0), two, set(0)));
         assertThat(rig.beat("a")
-                        .epoch(2)
+                        .epoch(3)
                         .regex("")
                         .topics("in-1")
                         .owning(one, 0)
@@ -279,7 +282,7 @@ class ConsumerGroupTest {
         assertThat(rig.describe().members())
                 .extracting(GroupResponse.ConsumerMember::targetAssignment)
                 .containsExactly(Map.of(one, set(0, 1), two, set(0, 1)), Map.of(one, set(2), two, set(2)));
-        rig.beat("b").epoch(2).assignor("uniform").done();
+        rig.beat("b").epoch(3).assignor("uniform").done();
         rig.beat("c").joining("one", "two").assignor("uniform").done();
         assertThat(rig.describe().assignor()).isEqualTo("uniform");
     }
@@ -289,12 +292,12 @@ class ConsumerGroupTest {
         UUID topic = rig.topic("t", 2);
         rig.beat("a").joining("t").done();
         rig.beat("b").joining("t").done();
-        rig.beat("a").epoch(1).done();
+        rig.beat("a").epoch(2).done();
         var before = rig.describe();
         rig.failOver();
         assertThat(rig.describe()).isEqualTo(before);
-        rig.beat("a").epoch(1).owning(topic, 0).done();
-        assertThat(rig.beat("b").epoch(2).done().assignment()).contains(Map.of(topic, set(1)));
+        rig.beat("a").epoch(2).owning(topic, 0).done();
+        assertThat(rig.beat("b").epoch(3).done().assignment()).contains(Map.of(topic, set(1)));
         rig.pass(45_001);
         assertThat(rig.state()).isEqualTo("Empty");
     }
@@ -304,20 +307,20 @@ class ConsumerGroupTest {
         UUID topic = rig.topic("t", 2);
         assertThat(commit("", -1, topic, 0)).isEmpty();
         rig.beat("a").joining("t").done();
-        assertThat(commit("a", 1, topic, 0)).isEmpty();
+        assertThat(commit("a", 2, topic, 0)).isEmpty();
         assertThat(commit("", -1, topic, 0)).contains(GroupError.UNKNOWN_MEMBER_ID);
-        assertThat(commit("x", 1, topic, 0)).contains(GroupError.UNKNOWN_MEMBER_ID);
-        assertThat(commit("a", 2, topic, 0)).contains(GroupError.STALE_MEMBER_EPOCH);
+        assertThat(commit("x", 2, topic, 0)).contains(GroupError.UNKNOWN_MEMBER_ID);
+        assertThat(commit("a", 3, topic, 0)).contains(GroupError.STALE_MEMBER_EPOCH);
         rig.beat("b").joining("t").done();
-        rig.beat("a").epoch(1).done();
-        rig.beat("a").epoch(1).owning(topic, 0).done();
-        assertThat(commit("a", 1, topic, 0))
+        rig.beat("a").epoch(2).done();
+        rig.beat("a").epoch(2).owning(topic, 0).done();
+        assertThat(commit("a", 2, topic, 0))
                 .as("of the epoch just before, and still its own")
                 .isEmpty();
-        assertThat(commit("a", 1, topic, 1)).contains(GroupError.STALE_MEMBER_EPOCH);
-        assertThat(read("a", 2)).isEmpty();
-        assertThat(read("a", 1)).contains(GroupError.STALE_MEMBER_EPOCH);
-        assertThat(read("x", 1)).contains(GroupError.UNKNOWN_MEMBER_ID);
+        assertThat(commit("a", 2, topic, 1)).contains(GroupError.STALE_MEMBER_EPOCH);
+        assertThat(read("a", 3)).isEmpty();
+        assertThat(read("a", 2)).contains(GroupError.STALE_MEMBER_EPOCH);
+        assertThat(read("x", 2)).contains(GroupError.UNKNOWN_MEMBER_ID);
     }
 
     /** A consumer that commits while others join may be some epochs behind. */
@@ -333,10 +336,10 @@ class ConsumerGroupTest {
             int[] owned = kept.stream().mapToInt(Integer::intValue).toArray();
             told = rig.beat("a").epoch(told.memberEpoch()).owning(topic, owned).done();
         }
-        assertThat(told.memberEpoch()).isGreaterThan(3);
+        assertThat(told.memberEpoch()).isGreaterThan(4);
         int own = kept.iterator().next();
-        assertThat(commit("a", 1, topic, own)).isEmpty();
-        assertThat(commit("a", 1, topic, (own + 1) % 4)).as("given up").contains(GroupError.STALE_MEMBER_EPOCH);
+        assertThat(commit("a", 2, topic, own)).isEmpty();
+        assertThat(commit("a", 2, topic, (own + 1) % 4)).as("given up").contains(GroupError.STALE_MEMBER_EPOCH);
     }
 
     @Test

@@ -30,10 +30,10 @@ class ShareGroupTest {
         UUID topic = shard.topic("t", 2);
         assertThat(join("a").assignment()).contains(Map.of(topic, Set.of(0, 1)));
         ShareHeartbeatDone second = join("b");
-        assertThat(second.memberEpoch()).isEqualTo(2);
+        assertThat(second.memberEpoch()).isEqualTo(3);
         assertThat(second.assignment()).contains(Map.of(topic, Set.of(1)));
-        assertThat(beat("a", 1).assignment()).contains(Map.of(topic, Set.of(0)));
-        assertThat(beat("a", 2).assignment()).as("nothing has changed").isEmpty();
+        assertThat(beat("a", 2).assignment()).contains(Map.of(topic, Set.of(0)));
+        assertThat(beat("a", 3).assignment()).as("nothing has changed").isEmpty();
         assertThat(join("c").assignment()).as("more members than partitions").contains(Map.of(topic, Set.of(0)));
         assertThat(shard.machine().list())
                 .containsExactly(new GroupSummary(GROUP, "share", "Stable", GroupSummary.Type.SHARE));
@@ -44,8 +44,8 @@ class ShareGroupTest {
         shard.topic("t", 2);
         join("a");
         join("b");
-        beat("a", 1);
-        assertThat(beat("a", 1).assignment()).isPresent();
+        beat("a", 2);
+        assertThat(beat("a", 2).assignment()).isPresent();
     }
 
     @Test
@@ -54,10 +54,10 @@ class ShareGroupTest {
         join("a");
         join("b");
         shard.pass(40_000);
-        beat("b", 2);
+        beat("b", 3);
         shard.pass(10_000);
-        assertThat(error(heartbeat("a", 2, Optional.empty()))).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
-        assertThat(beat("b", 2).assignment()).contains(Map.of(topic, Set.of(0, 1)));
+        assertThat(error(heartbeat("a", 3, Optional.empty()))).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
+        assertThat(beat("b", 3).assignment()).contains(Map.of(topic, Set.of(0, 1)));
     }
 
     @Test
@@ -65,8 +65,8 @@ class ShareGroupTest {
         shard.topic("t", 2);
         join("a");
         join("b");
-        assertThat(error(heartbeat("b", 1, Optional.empty()))).isEqualTo(GroupError.FENCED_MEMBER_EPOCH);
-        assertThat(error(heartbeat("a", 3, Optional.empty()))).isEqualTo(GroupError.FENCED_MEMBER_EPOCH);
+        assertThat(error(heartbeat("b", 2, Optional.empty()))).isEqualTo(GroupError.FENCED_MEMBER_EPOCH);
+        assertThat(error(heartbeat("a", 4, Optional.empty()))).isEqualTo(GroupError.FENCED_MEMBER_EPOCH);
     }
 
     @Test
@@ -74,8 +74,8 @@ class ShareGroupTest {
         shard.topic("other", 1);
         join("a");
         UUID topic = shard.topic("t", 3);
-        ShareHeartbeatDone told = beat("a", 1);
-        assertThat(told.memberEpoch()).isEqualTo(2);
+        ShareHeartbeatDone told = beat("a", 2);
+        assertThat(told.memberEpoch()).isEqualTo(3);
         assertThat(told.assignment()).contains(Map.of(topic, Set.of(0, 1, 2)));
     }
 
@@ -91,7 +91,7 @@ class ShareGroupTest {
         }
         shard.restart();
         for (String member : List.of("c", "a", "b")) {
-            assertThat(beat(member, 3).assignment()).isEmpty();
+            assertThat(beat(member, 4).assignment()).isEmpty();
             assertThat(all(member)).isEqualTo(before.get(member));
         }
     }

@@ -112,7 +112,7 @@ public final class ConsumerGroupDescribeHandler
                 .setClientHost(member.clientHost())
                 .setSubscribedTopicNames(
                         member.subscribedTopics().stream().sorted().toList())
-                .setSubscribedTopicRegex(member.subscribedRegex().orElse(null))
+                .setSubscribedTopicRegex(member.subscribedRegex().orElse(""))
                 .setAssignment(assignment(image, member.assignment()))
                 .setTargetAssignment(assignment(image, member.targetAssignment()))
                 .setMemberType(member.classic() ? CLASSIC_MEMBER : CONSUMER_MEMBER);

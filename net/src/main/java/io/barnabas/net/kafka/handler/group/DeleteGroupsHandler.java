@@ -48,6 +48,6 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
         return new HashFloodSafe.DeletedGroup()
                 .setGroupId(group)
                 .setErrorCode(error.code())
-                .setErrorMessage(error == Errors.NONE ? null : error.message());
+                .setErrorMessage(null);
     }
 }

@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.access.Access;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -135,8 +136,14 @@ final class FetchedOffsets {
                 .setErrorCode(partition.errorCode());
     }
 
+    /** Returns the topics in the order of the request, but as in Kafka those with unknown ids last. */
     private List<OffsetFetchResponseTopics> topics() {
-        return wanted.map(topics -> topics.stream().map(this::topic).toList()).orElseGet(this::all);
+        return wanted.map(topics -> topics.stream()
+                        .sorted(Comparator.comparing(
+                                (Wanted topic) -> name(topic).isEmpty()))
+                        .map(this::topic)
+                        .toList())
+                .orElseGet(this::all);
     }
 
     private List<OffsetFetchResponseTopics> all() {

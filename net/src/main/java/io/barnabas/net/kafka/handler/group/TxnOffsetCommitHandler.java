@@ -115,6 +115,8 @@ public final class TxnOffsetCommitHandler
         return switch (error) {
             case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, CONCURRENT_TRANSACTIONS ->
                 Errors.COORDINATOR_LOAD_IN_PROGRESS;
+            // Clients before 2.7 do not know PRODUCER_FENCED in this response, and Kafka never sends it.
+            case PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
             default -> KafkaErrors.of(error);
         };
     }

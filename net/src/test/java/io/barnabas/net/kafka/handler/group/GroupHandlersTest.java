@@ -353,9 +353,7 @@ class GroupHandlersTest extends ServedBrokerTest {
                         tuple("readers", Errors.NON_EMPTY_GROUP),
                         tuple("simple", Errors.NONE),
                         tuple("unknown", Errors.GROUP_ID_NOT_FOUND));
-        assertThat(deleted)
-                .extracting(DeletableGroupResult::errorMessage)
-                .containsExactly(Errors.NON_EMPTY_GROUP.message(), null, Errors.GROUP_ID_NOT_FOUND.message());
+        assertThat(deleted).extracting(DeletableGroupResult::errorMessage).containsOnlyNulls();
         assertThat(listed(new ListGroupsRequestData())).containsExactly("readers");
     }
 
