@@ -71,6 +71,9 @@
     <awaitility.version>4.3.0</awaitility.version>
     <kerby.version>2.1.2</kerby.version>
     <archunit.version>1.5.0</archunit.version>
+    <!-- For the tests that Apache Kafka publishes: .ci/kafka-suite. -->
+    <junit4.version>4.13.2</junit4.version>
+    <mockito.version>5.20.0</mockito.version>
     <jmh.version>1.37</jmh.version>
     <jazzer.version>0.30.0</jazzer.version>
     <errorprone.version>2.50.0</errorprone.version>

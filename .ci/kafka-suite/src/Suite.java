@@ -1,0 +1,179 @@
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.utils.internals.Exit;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+
+/** The run of Kafka's tests: chooses them, starts one cluster for all that need the same, and counts the results. */
+public final class Suite {
+
+    /** The time after which a turn begins no further test. */
+    private static final Duration TURN = Duration.ofSeconds(40);
+
+    private static final PrintStream SHELL = System.out;
+
+    private final Launcher launcher = LauncherFactory.create();
+    private final Nodes.Product product;
+    private final Path logs;
+    private final PrintStream log;
+    private final TestList differences;
+    private Nodes nodes;
+
+    private Suite(Nodes.Product product, Path logs, TestList differences) throws IOException {
+        this.product = product;
+        this.logs = logs;
+        this.log = new PrintStream(Files.newOutputStream(logs.resolve("tests.log")), true);
+        this.differences = differences;
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        Path lists = Path.of(arguments[0]);
+        Path work = Path.of(arguments[1]);
+        System.setProperty("suite.log", work.resolve("logs/clients.log").toString());
+        List<String> names = new ArrayList<>(List.of(arguments).subList(2, arguments.length));
+        Nodes.Product product = names.remove("--kafka") ? Nodes.Product.KAFKA : Nodes.Product.BARNABAS;
+        boolean withDifferences = names.remove("--differences");
+        int turnAt = names.indexOf("--turn");
+        int turn = names.remove("--turn") ? Integer.parseInt(names.remove(turnAt)) : 0;
+
+        TestList differences = TestList.read(lists.resolve("differences"));
+        List<KafkaTest> tests = KafkaTest.find(work.resolve("lib"), TestList.read(lists.resolve("left-out")));
+        tests.removeIf(test -> !withDifferences && differences.has(test.name()));
+        TestList chosen = TestList.of(names);
+        tests.removeIf(test -> !names.isEmpty() && !chosen.has(test.name()));
+        if (tests.isEmpty()) {
+            SHELL.println("kafka-suite: no test to run for " + names + "; see the files left-out and differences");
+            System.exit(2);
+        }
+        // A prime step, so that turns that follow each other begin far apart, and in time at every test.
+        Collections.rotate(tests, -turn * 37);
+
+        Runtime.getRuntime().addShutdownHook(new Thread(Suite::killChildren));
+        int code = 1;
+        try {
+            Suite suite = new Suite(product, work.resolve("logs"), differences);
+            code = suite.run(tests, turnAt < 0 ? Instant.MAX : Instant.now().plus(TURN)) ? 0 : 1;
+        } catch (Exception e) {
+            e.printStackTrace(SHELL);
+        } finally {
+            killChildren();
+            // Tests leave threads and shutdown hooks that wait for the nodes.
+            Runtime.getRuntime().halt(code);
+        }
+    }
+
+    private static void killChildren() {
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Runs tests until the deadline; returns whether all failures are known differences. */
+    private boolean run(List<KafkaTest> tests, Instant deadline) throws Exception {
+        int passed = 0;
+        int known = 0;
+        int unexpected = 0;
+        for (KafkaTest test : tests) {
+            Instant begun = Instant.now();
+            if (begun.isAfter(deadline)) {
+                break;
+            }
+            boolean mayFail = product == Nodes.Product.BARNABAS && differences.has(test.name());
+            Optional<Throwable> failure = run(test);
+            if (failure.isPresent() && !mayFail) {
+                // Kafka's tests expect a cluster of their own, and some a machine that is not busy.
+                SHELL.println("once more on a new cluster: " + test.name() + ": " + summary(failure.get()));
+                stopNodes();
+                failure = run(test);
+            }
+            String result;
+            if (failure.isEmpty()) {
+                result = "passed";
+                passed++;
+            } else if (mayFail) {
+                result = "differs";
+                known++;
+            } else {
+                result = "FAILED";
+                unexpected++;
+            }
+            SHELL.printf(
+                    "%s %s (%d ms) %s%n",
+                    result,
+                    test.name(),
+                    Duration.between(begun, Instant.now()).toMillis(),
+                    failure.map(Suite::summary).orElse(""));
+        }
+        stopNodes();
+        SHELL.printf(
+                "kafka-suite: %d passed, %d failed (%d of them known differences)%n",
+                passed, known + unexpected, known);
+        return unexpected == 0;
+    }
+
+    private Optional<Throwable> run(KafkaTest test) throws Exception {
+        System.setOut(log);
+        System.setErr(log);
+        Exit.resetExitProcedure();
+        log.println("== " + test.name());
+        if (nodes != null && !(nodes.shape().equals(test.shape()) && Cleaner.clean(nodes))) {
+            stopNodes();
+        }
+        Optional<Throwable> failure;
+        try {
+            if (nodes == null) {
+                nodes = new Nodes(product, test.shape(), logs);
+                nodes.start();
+            }
+            failure = execute(test);
+        } catch (IOException e) {
+            stopNodes();
+            failure = Optional.of(e);
+        }
+        failure.ifPresent(cause -> cause.printStackTrace(log));
+        return failure;
+    }
+
+    private Optional<Throwable> execute(KafkaTest test) {
+        SummaryGeneratingListener results = new SummaryGeneratingListener();
+        try (OutsideCluster cluster = new OutsideCluster(nodes)) {
+            ClusterExtension.handOut(cluster);
+            launcher.execute(
+                    LauncherDiscoveryRequestBuilder.request()
+                            .selectors(DiscoverySelectors.selectMethod(
+                                    test.method().getDeclaringClass(), test.method()))
+                            .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
+                            .configurationParameter(
+                                    "junit.jupiter.extensions.autodetection.include", "ClusterExtension")
+                            .build(),
+                    results);
+        }
+        TestExecutionSummary summary = results.getSummary();
+        if (!summary.getFailures().isEmpty()) {
+            return Optional.of(summary.getFailures().getFirst().getException());
+        }
+        return summary.getTestsSucceededCount() > 0 ? Optional.empty() : Optional.of(new AssertionError("did not run"));
+    }
+
+    private void stopNodes() throws IOException {
+        if (nodes != null) {
+            nodes.stop();
+            nodes = null;
+        }
+    }
+
+    private static String summary(Throwable failure) {
+        String text = failure.toString().replaceAll("\\s+", " ");
+        return text.substring(0, Math.min(text.length(), 400));
+    }
+}
