@@ -49,6 +49,7 @@ public class KafkaTools extends ToolRun {
         tools.members("classic");
         tools.members("consumer");
         tools.replicas();
+        new FurtherTools(arguments[0], Path.of(arguments[1])).all();
         tools.quorum();
         SHELL.println("kafka-tools: all passed");
         SHELL.flush();

@@ -15,5 +15,10 @@
       <artifactId>kafka-tools</artifactId>
       <version>${kafka-clients.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-streams</artifactId>
+      <version>${kafka-clients.version}</version>
+    </dependency>
   </dependencies>
 </project>
