@@ -3,6 +3,7 @@ package io.barnabas.metadata.rules.group;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.regex.BoundedRegex;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,7 +23,7 @@ final class TopicExpression {
     /** Returns what is wrong with an expression, empty when it is valid. */
     static Optional<String> flaw(String expression) {
         try {
-            Pattern.compile(expression);
+            BoundedRegex.compile(expression);
             return Optional.empty();
         } catch (PatternSyntaxException e) {
             return Optional.of(

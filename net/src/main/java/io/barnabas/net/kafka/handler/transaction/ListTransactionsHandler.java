@@ -3,6 +3,7 @@ package io.barnabas.net.kafka.handler.transaction;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.regex.BoundedRegex;
 import io.barnabas.metadata.rules.transaction.TransactionPhase;
 import io.barnabas.metadata.rules.transaction.TransactionSummary;
 import io.barnabas.net.access.Access;
@@ -82,7 +83,7 @@ public final class ListTransactionsHandler
         if (pattern == null || pattern.isEmpty()) {
             return id -> true;
         }
-        Pattern compiled = Pattern.compile(pattern);
+        Pattern compiled = BoundedRegex.compile(pattern);
         return id -> compiled.matcher(id).matches();
     }
 
