@@ -31,6 +31,7 @@ final class Segment {
     /** The file's size: what follows the extent is {@link SpaceAhead}, or what a failed append has left. */
     private long fileSize;
 
+    private long firstTimestamp = -1;
     private boolean ragged;
 
     /**
@@ -81,6 +82,17 @@ final class Segment {
 
     boolean isOlderThan(long ageMs, long nowMs) {
         return nowMs - firstAppendMs >= ageMs;
+    }
+
+    /** The timestamp of the first batch that has records; -1 when there is none. Called by the writer. */
+    long firstTimestamp() throws IOException {
+        if (firstTimestamp < 0 && extent.maxTimestamp() >= 0) {
+            HeaderCursor cursor = new HeaderCursor(file, 0, extent.size());
+            for (BatchHeader header = cursor.next(); header != null && firstTimestamp < 0; header = cursor.next()) {
+                firstTimestamp = timestampOf(header, cursor.position());
+            }
+        }
+        return firstTimestamp;
     }
 
     /** Appends batches. After a failure the segment is as it was before. */
@@ -200,6 +212,7 @@ final class Segment {
     /** Truncates the segment to a shorter extent, for good when this returns. The caller truncates the index. */
     void truncateTo(Extent shorter) throws IOException {
         extent = shorter;
+        firstTimestamp = -1;
         tail.truncate(shorter.nextOffset());
         file.truncate(shorter.size());
         fileSize = shorter.size();

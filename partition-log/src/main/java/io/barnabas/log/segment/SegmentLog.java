@@ -3,6 +3,7 @@ package io.barnabas.log.segment;
 import io.barnabas.log.LogSlice;
 import io.barnabas.log.PartitionReplica.TimestampOffset;
 import io.barnabas.log.index.IndexSink;
+import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.SegmentFacts;
 import java.io.Closeable;
 import java.io.IOException;
@@ -121,11 +122,13 @@ public final class SegmentLog implements Closeable {
         while (from < batches.size()) {
             Segment active = segmentFor(batches.get(from), nowMs);
             long size = active.extent().size();
+            long firstMs = active.firstTimestamp();
             int to = from;
             do {
+                firstMs = firstMs < 0 ? timeOf(batches.get(to)) : firstMs;
                 size += batches.get(to).header().sizeInBytes();
                 to++;
-            } while (to < batches.size() && size + batches.get(to).header().sizeInBytes() <= config.segmentBytes());
+            } while (to < batches.size() && fits(batches.get(to), size, firstMs, nowMs));
             active.append(batches.subList(from, to), nowMs);
             from = to;
         }
@@ -144,11 +147,22 @@ public final class SegmentLog implements Closeable {
         }
     }
 
+    /** Whether a batch may join a segment of a size whose first batch has a timestamp. */
+    private boolean fits(Pending batch, long size, long firstMs, long nowMs) {
+        return size + batch.header().sizeInBytes() <= config.segmentBytes()
+                && !config.spansTooLong(firstMs, timeOf(batch), nowMs);
+    }
+
+    private static long timeOf(Pending batch) {
+        BatchHeader header = batch.header();
+        return header.tellsMaxTimestamp() ? header.maxTimestamp() : header.baseTimestamp();
+    }
+
     private Segment segmentFor(Pending batch, long nowMs) throws IOException {
         Segment active = segments.open().getLast();
         active.mend();
         long size = active.extent().size();
-        boolean full = size + batch.header().sizeInBytes() > config.segmentBytes();
+        boolean full = !fits(batch, size, active.firstTimestamp(), nowMs);
         if (size == 0 || !(full || active.isOlderThan(config.segmentMs(), nowMs))) {
             return active;
         }

@@ -12,6 +12,7 @@ import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.Batches;
 import io.barnabas.log.rules.Seeds;
+import io.barnabas.log.rules.SegmentFacts;
 import io.barnabas.log.segment.Fixture.Stored;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -104,6 +105,25 @@ class SegmentLogTest {
             assertThat(log.segments()).isEqualTo(2);
             append(log, batchOf(10), NOW + CONFIG.segmentMs() + 1);
             assertThat(log.segments()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void rollsByTheTimeOfRecordsButNotForExpiredOnesOrWildTimes() throws IOException {
+        long now = 1_000_000;
+        SegmentLogConfig expiring = new SegmentLogConfig(1 << 20, 100, 1_000, 300, DecompressionBudget.alone());
+        long[] times = {1, 5_000, 900_000, now - 900, now - 800, now - 799, 7, now, 2 * now, 3, 3 * now};
+        List<Pending> batches = new ArrayList<>();
+        for (long time : times) {
+            ByteBuffer batch = Batches.at(CompressionType.NONE, 10, time);
+            batches.add(Pending.of(stored(batch, batches.size(), 3).header(), batch));
+        }
+        try (SegmentLog log = SegmentLog.open(directory, expiring, IndexSink.NONE, 0)) {
+            log.append(batches.subList(0, 5), now);
+        }
+        try (SegmentLog log = SegmentLog.open(directory, expiring, IndexSink.NONE, 0)) {
+            log.append(batches.subList(5, times.length), now);
+            assertThat(log.facts()).extracting(SegmentFacts::baseOffset).containsExactly(0L, 3L, 5L, 7L);
         }
     }
 
