@@ -35,6 +35,8 @@
   </if>
 
   <logger name="io.barnabas" level="INFO"/>
+  <!-- Has a level of its own, so that it stays when that of io.barnabas is changed. -->
+  <logger name="io.barnabas.audit" level="INFO"/>
   <logger name="org.apache.ratis" level="WARN"/>
   <!-- Both tell of every connection refused while a peer is away, many times a second. -->
   <logger name="org.apache.ratis.client" level="OFF"/>

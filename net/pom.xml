@@ -19,6 +19,11 @@
   </properties>
 
   <dependencies>
+    <!-- For log levels that change while a node runs. -->
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.barnabas</groupId>
       <artifactId>metadata-quorum</artifactId>

@@ -214,7 +214,8 @@ class GoldenMetadataTest {
                         new ConfigResource.Topic("orders"),
                         new ConfigResource.Group("g"),
                         new ConfigResource.Node(1),
-                        new ConfigResource.AllNodes())
+                        new ConfigResource.AllNodes(),
+                        new ConfigResource.ClientMetrics("m"))
                 .forEach(of -> commands.put(
                         "AlterConfigs." + of.getClass().getSimpleName(),
                         new MetadataCommand.AlterConfigs(of, Map.of("a", "b"), List.of("c"))));

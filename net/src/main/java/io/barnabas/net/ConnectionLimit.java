@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -23,7 +24,7 @@ public final class ConnectionLimit {
     private static final int SHARE = 8;
 
     private final String name;
-    private final int most;
+    private final IntSupplier limit;
     private final OpenFiles files;
     private final Set<Channel> used = new HashSet<>();
     /** Unused connections, the one that has been unused for the longest time first. */
@@ -35,14 +36,20 @@ public final class ConnectionLimit {
      * @param name the name of the limit, such as a setting
      */
     public ConnectionLimit(String name, int most, OpenFiles files) {
+        this(name, () -> most, files);
+    }
+
+    /** Creates a limit that may change. Connections in use stay open when it is lowered. */
+    public ConnectionLimit(String name, IntSupplier limit, OpenFiles files) {
         this.name = name;
-        this.most = most;
+        this.limit = limit;
         this.files = files;
     }
 
     /** Counts a new connection as an unused one until it ends; closes it and returns false when there is no room. */
     public boolean admit(Channel connection) {
         boolean noFile = files.isKeptBack(connection);
+        int most = limit.getAsInt();
         boolean admitted;
         List<Channel> leaving = new ArrayList<>();
         synchronized (this) {

@@ -31,6 +31,9 @@ public interface PartitionReplica {
     /** Start, high watermark and end of the log on this replica, in offsets. */
     Offsets offsets();
 
+    /** The offset up to which the follower on a node has the log; -1 when that is not known, as on all but the leader. */
+    long followerEndOffset(int node);
+
     /** The leader epoch of the newest batch, committed or not; empty when the log is empty. */
     OptionalInt latestEpoch();
 

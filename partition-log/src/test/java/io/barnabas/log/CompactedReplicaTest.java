@@ -70,6 +70,21 @@ class CompactedReplicaTest {
         }
     }
 
+    @Test
+    void aNodeThatCompactsByDefaultLeavesLogsAloneUntilItKnowsTheirTopics() throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
+            UUID group = hosts.create("t", COMPACTED.with(LogConfig.Compaction.DEFAULT));
+            produce(hosts.leader(group));
+            hosts.stop(1);
+
+            PartitionReplica waiting = hosts.open(1, COMPACTED).replica(group).orElseThrow();
+
+            await().during(Duration.ofSeconds(1))
+                    .atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(recordsOf(waiting).size()).isEqualTo(BATCHES));
+        }
+    }
+
     private static Map<String, String> produce(PartitionReplica leader) throws Exception {
         Map<String, String> newest = new TreeMap<>();
         List<CompletableFuture<AppendOutcome>> appends = new ArrayList<>();

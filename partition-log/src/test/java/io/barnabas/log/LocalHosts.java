@@ -9,6 +9,7 @@ import io.barnabas.log.replication.ReplicaHost;
 import io.barnabas.log.replication.rules.Members;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.rules.ThrottledReplicas;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,6 +100,13 @@ final class LocalHosts implements AutoCloseable {
 
     /** Starts a host, which is told of the partitions that there are. */
     ReplicaHost start(int id) throws IOException {
+        ReplicaHost host = open(id, LogConfig.DEFAULT);
+        specs.values().forEach(spec -> host.add(spec).join());
+        return host;
+    }
+
+    /** Starts a host that waits for the metadata, with its node's defaults of topics. */
+    ReplicaHost open(int id, LogConfig defaults) throws IOException {
         Files.createDirectories(directory(id));
         ReplicaHost host = ReplicaHost.open(new PartitionHostConfig(
                 id,
@@ -108,21 +116,22 @@ final class LocalHosts implements AutoCloseable {
                 network.of(id),
                 PATIENCE_MS,
                 partition -> renew(id, partition),
-                LogConfig.DEFAULT,
+                defaults,
                 flushMode,
                 100,
-                TimeUnit.DAYS.toMillis(1),
-                0,
+                new DynamicHostConfig(
+                        TimeUnit.DAYS.toMillis(1),
+                        0,
+                        Long.MAX_VALUE,
+                        new CleanerConfig(true, 1 << 20, Double.MAX_VALUE, 100),
+                        ThrottledReplicas.NONE),
                 100,
-                new CleanerConfig(true, 1 << 20, Double.MAX_VALUE, 100),
                 scrub,
                 files.apply(id),
-                Long.MAX_VALUE,
                 (failed, reason, remaining) -> failures.add(failed.getFileName() + ", left " + remaining),
                 new MemoryShare("unpacking records", 64 << 20),
                 haveRecoveryPoints));
         running.put(id, host);
-        specs.values().forEach(spec -> host.add(spec).join());
         return host;
     }
 

@@ -1,6 +1,7 @@
 package io.barnabas.cli.config;
 
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.config.DynamicKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -35,6 +36,9 @@ public record ConfigChange(Map<String, String> set, List<String> unset) {
         Config known = cluster.config(admin, resource);
         List<AlterConfigOp> unknown = unset.stream()
                 .filter(key -> known.get(key) == null)
+                // Some settings of nodes are described only while they are set.
+                .filter(key -> resource.type() != ConfigResource.Type.BROKER
+                        || !DynamicKeys.all().containsKey(key))
                 .map(key -> new AlterConfigOp(new ConfigEntry(key, ""), OpType.SET))
                 .toList();
         if (!unknown.isEmpty()) {

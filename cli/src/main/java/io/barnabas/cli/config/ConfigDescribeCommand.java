@@ -36,10 +36,7 @@ final class ConfigDescribeCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Parameters(
-            paramLabel = "TARGET",
-            converter = ConfigTarget.Converter.class,
-            description = "topic:NAME, group:ID, node:ID, or nodes for the default of all nodes.")
+    @Parameters(paramLabel = "TARGET", converter = ConfigTarget.Converter.class, description = ConfigTarget.FORMS)
     private ConfigTarget target;
 
     @Option(names = "--all", description = "Show settings that have their default, too.")
@@ -75,6 +72,8 @@ final class ConfigDescribeCommand implements Runnable {
             case DYNAMIC_TOPIC_CONFIG -> "topic";
             case DYNAMIC_BROKER_CONFIG -> "node";
             case DYNAMIC_DEFAULT_BROKER_CONFIG -> "nodes";
+            case DYNAMIC_BROKER_LOGGER_CONFIG -> "loggers";
+            case DYNAMIC_CLIENT_METRICS_CONFIG -> "client-metrics";
             case STATIC_BROKER_CONFIG -> "node.properties";
             case DEFAULT_CONFIG -> "default";
             default -> source.name().toLowerCase(Locale.ROOT);

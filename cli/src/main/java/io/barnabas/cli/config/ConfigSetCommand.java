@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
         name = "set",
         description = {
             "Change settings of a topic or a node, all of those given or none.",
-            "Most settings of a node are read when it starts: those stand in its node.properties."
+            "Of nodes, the defaults of topics and some limits can change; their other settings stand in node.properties."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas config set topic:orders retention.ms=7d cleanup.policy=delete"})
@@ -31,7 +31,7 @@ final class ConfigSetCommand implements Runnable {
             index = "0",
             paramLabel = "TARGET",
             converter = ConfigTarget.Converter.class,
-            description = "topic:NAME, group:ID, node:ID, or nodes for the default of all nodes.")
+            description = ConfigTarget.FORMS)
     private ConfigTarget target;
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY=VALUE", description = "What to set.")

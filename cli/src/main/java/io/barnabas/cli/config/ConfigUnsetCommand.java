@@ -28,7 +28,7 @@ final class ConfigUnsetCommand implements Runnable {
             index = "0",
             paramLabel = "TARGET",
             converter = ConfigTarget.Converter.class,
-            description = "topic:NAME, group:ID, node:ID, or nodes for the default of all nodes.")
+            description = ConfigTarget.FORMS)
     private ConfigTarget target;
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY", description = "What to unset.")

@@ -29,7 +29,7 @@ public final class TypedValue {
         if (stripped.matches("-?\\d+(_\\d+)*")) {
             return stripped.replace("_", "");
         }
-        if (key.endsWith(".ms") || key.endsWith(".bytes")) {
+        if (key.matches(".*\\.(ms|bytes|bytes\\.per\\.second|throttled\\.rate|buffer\\.size)")) {
             return number(key, stripped);
         }
         return stripped.matches("(?i)true|false") ? stripped.toLowerCase(Locale.ROOT) : stripped;

@@ -348,6 +348,7 @@ public final class MetadataRules {
                         .orElseGet(() -> refuse(Refusal.UNKNOWN_TOPIC, "topic '" + name + "' does not exist"));
             case ConfigResource.Group group -> done(alterOtherConfigs(image, alter));
             case ConfigResource.Node node -> done(alterOtherConfigs(image, alter));
+            case ConfigResource.ClientMetrics subscription -> done(alterOtherConfigs(image, alter));
             case ConfigResource.AllNodes all -> done(alterOtherConfigs(image, alter));
         };
     }

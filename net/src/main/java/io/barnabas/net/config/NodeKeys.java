@@ -11,18 +11,17 @@ import static io.barnabas.net.config.ValueType.longInteger;
 import static io.barnabas.net.config.ValueType.text;
 import static io.barnabas.net.config.ValueType.word;
 
-import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.transaction.TransactionSettings;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** The settings in {@code node.properties}. Defaults are Kafka's unless the description says otherwise. */
 public final class NodeKeys {
 
     private static final int DAY_MS = 86_400_000;
+    private static final String RACK_AWARE = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
     private static final SettingTable NODE = new SettingTable("The node", "");
 
@@ -30,6 +29,10 @@ public final class NodeKeys {
             Number of the node, unique in the cluster and never given to another node.""");
     public static final Setting<String> BROKER_RACK = NODE.optional("broker.rack", text(), "rack-1", """
             Rack or zone of the node. The replicas of a partition are spread over racks.""");
+    public static final Setting<String> REPLICA_SELECTOR = NODE.add(
+            "replica.selector.class", text("nothing, or " + RACK_AWARE, List.of("", RACK_AWARE)::contains), "", """
+            Choice of the replica that a consumer reads from. Empty: the leader. With the name of Kafka's class: a replica of
+            the ISR whose broker.rack is the consumer's client.rack, if there is one.""");
     public static final Setting<List<String>> LOG_DIRS =
             NODE.optional("log.dirs", listOf("a directory", item -> !item.isEmpty()), "../data", """
             Data directories, over which replicas are spread, best each on a disk of its own. Relative paths begin at the
@@ -243,10 +246,6 @@ public final class NodeKeys {
     public static final Setting<Long> LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS =
             REPLICATION.add("leader.imbalance.check.interval.seconds", longInteger(1, Integer.MAX_VALUE), 300, """
             Interval at which a node looks for partitions that it leads while another replica is preferred.""");
-
-    /** The only setting that is changed while the node runs; it does not stand in {@code node.properties}. */
-    public static final Setting<Boolean> DRAINED = new Setting<>(
-            NodeOverrides.DRAINED, bool(), false, Optional.empty(), "", List.of(), NodeOverrides.DOCUMENTATION);
 
     private static final List<SettingTable> TABLES = List.of(
             NODE,

@@ -108,20 +108,25 @@ public record Setting<T>(
     public record Source(String name, String value, ConfigSource type) {}
 
     /**
-     * Returns the places where the setting has a value. The first one holds, and overrides the others.
+     * Returns the places where a setting of topics or groups has a value. The first one holds, and overrides the others.
      *
      * @param type the type of {@code own}
      */
-    public List<Source> sources(Map<String, String> own, ConfigSource type, Map<String, String> node) {
+    public List<Source> sources(Map<String, String> own, ConfigSource type, NodeSettings node) {
         List<Source> sources = new ArrayList<>();
         if (own.containsKey(name)) {
-            sources.add(new Source(name, text(own, node), type));
+            sources.add(new Source(name, text(own, Map.of()), type));
         }
-        for (Setting<?> setting : nodeSettings) {
-            Optional.ofNullable(node.get(setting.name))
-                    .ifPresent(
-                            value -> sources.add(new Source(setting.name, value, ConfigSource.STATIC_BROKER_CONFIG)));
-        }
+        nodeSettings.forEach(setting -> sources.addAll(node.sources(setting.name)));
+        return withDefaults(sources);
+    }
+
+    /** Returns the places where a setting of nodes has a value. The first one holds, and overrides the others. */
+    public List<Source> sources(NodeSettings node) {
+        return withDefaults(node.sources(name));
+    }
+
+    private List<Source> withDefaults(List<Source> sources) {
         for (Setting<?> setting : nodeSettings.isEmpty() ? List.of(this) : nodeSettings) {
             setting.defaultValue.ifPresent(
                     value -> sources.add(new Source(setting.name, value, ConfigSource.DEFAULT_CONFIG)));

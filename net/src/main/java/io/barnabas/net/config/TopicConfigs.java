@@ -31,9 +31,10 @@ public final class TopicConfigs {
     private static final int RAFT_TAKES = 256 << 20;
 
     private static final Set<String> POLICIES = Set.of("compact", "delete");
-    private static final String ROLL = "Age of the first batch at which a segment file is rolled.";
+    private static final String ROLL =
+            "Age at which a segment file is rolled, by the clock or by the timestamps of records that retention.ms will delete.";
     private static final String DELETE = "Age of the newest record at which a segment is deleted.";
-    private static final String NO_EFFECT = "Accepted for tools that set it, without effect: ";
+    static final String NO_EFFECT = "Accepted for tools that set it, without effect: ";
 
     static final SettingTable DEFAULTS = new SettingTable("Defaults of topics", "");
 
@@ -149,6 +150,16 @@ public final class TopicConfigs {
             Id of the cluster of which the topic is a copy, as 'barnabas follow' sets it. Clients cannot write to it
             meanwhile.""");
 
+    private static final ValueType<List<String>> REPLICAS = items(
+            "*, or PARTITION:NODE with commas between",
+            items -> items.equals(List.of("*")) || items.stream().allMatch(item -> item.matches("\\d+:\\d+")));
+    public static final Setting<List<String>> LEADER_THROTTLED_REPLICAS =
+            TOPIC.add("leader.replication.throttled.replicas", REPLICAS, "", """
+            Replicas for which their node's leader.replication.throttled.rate holds while they lead.""");
+    public static final Setting<List<String>> FOLLOWER_THROTTLED_REPLICAS =
+            TOPIC.add("follower.replication.throttled.replicas", REPLICAS, "", """
+            Replicas for which their node's follower.replication.throttled.rate holds while they are outside the ISR.""");
+
     static {
         String flush = NO_EFFECT + "log.flush of the node says when records are on disk.";
         TOPIC.add("flush.messages", longInteger(1), Long.MAX_VALUE, flush);
@@ -159,12 +170,6 @@ public final class TopicConfigs {
         TOPIC.add("segment.index.bytes", integer(4), 10 << 20, NO_EFFECT + "all partitions share one index.");
         TOPIC.add("file.delete.delay.ms", longInteger(0), 60_000, NO_EFFECT + "files go as soon as nobody reads them.");
         TOPIC.add("preallocate", bool(), false, NO_EFFECT + "how segment files grow is not a topic's choice.");
-        ValueType<List<String>> replicas = items(
-                "*, or PARTITION:NODE with commas between",
-                items -> items.equals(List.of("*")) || items.stream().allMatch(item -> item.matches("\\d+:\\d+")));
-        String throttled = NO_EFFECT + "replicas are not throttled by topic.";
-        TOPIC.add("leader.replication.throttled.replicas", replicas, "", throttled);
-        TOPIC.add("follower.replication.throttled.replicas", replicas, "", throttled);
         TOPIC.add("errors.deadletterqueue.group.enable", bool(), false, """
                 Whether share groups may write the records here that they have given up (KIP-1191).""");
 
@@ -229,7 +234,7 @@ public final class TopicConfigs {
         Map<String, String> all = new HashMap<>(kept);
         all.putAll(changed);
         return TOPIC.flaw(changed, TopicConfigs::unknown)
-                .or(() -> tooLarge(changed, node))
+                .or(() -> tooLarge(MAX_MESSAGE_BYTES, changed, node))
                 .or(() -> flawOf(resolve(all, node)));
     }
 
@@ -239,12 +244,11 @@ public final class TopicConfigs {
     }
 
     /** Refuses batch sizes that the nodes' buffers cannot hold. Kafka allows them. */
-    private static Optional<String> tooLarge(Map<String, String> changed, Map<String, String> node) {
+    static Optional<String> tooLarge(Setting<Integer> size, Map<String, String> changed, Map<String, String> node) {
         int limit = largestBatch(MESSAGE_MAX_BYTES.in(node));
-        return MAX_MESSAGE_BYTES
-                .find(changed)
+        return size.find(changed)
                 .filter(wanted -> wanted > limit)
-                .map(wanted -> MAX_MESSAGE_BYTES.name() + "=" + wanted + " is above " + limit
+                .map(wanted -> size.name() + "=" + wanted + " is above " + limit
                         + ", for which the nodes' buffers are made; raise " + MESSAGE_MAX_BYTES.name()
                         + " in every node.properties, restart the nodes, then set this");
     }

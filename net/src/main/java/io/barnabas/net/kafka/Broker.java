@@ -4,6 +4,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.group.GroupCoordinator;
+import io.barnabas.net.config.NodeSettings;
 import io.barnabas.net.telemetry.ClientReports;
 import java.util.Optional;
 import java.util.UUID;
@@ -52,4 +53,9 @@ public interface Broker {
 
     /** The node settings that handlers need. */
     BrokerSettings settings();
+
+    /** This node's settings with the dynamic ones, which hold the defaults of topics. */
+    default NodeSettings nodeSettings() {
+        return NodeSettings.of(quorum().image(), nodeId(), settings().explicit());
+    }
 }

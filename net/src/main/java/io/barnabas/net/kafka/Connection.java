@@ -30,7 +30,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
@@ -51,6 +53,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Reading pauses while more requests than this wait for their answers; clients pipeline far fewer. */
     private static final int MAX_PENDING_REQUESTS = 64;
 
+    private static final int MAX_SOFTWARE_CHARS = 256;
+
     private final String listener;
     private final ConnectionLimit limit;
     private final AccessControl control;
@@ -67,6 +71,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Turns turns;
     private final Set<ApiKeys> asked = EnumSet.noneOf(ApiKeys.class);
 
+    private ClientInformation software = ClientInformation.EMPTY;
     private long pendingBytes;
     /** Until when the client is throttled; 0 when it is not. */
     private long silentUntilNs;
@@ -137,10 +142,17 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void dispatch(ChannelHandlerContext channel, Request request, ResponseOrderer.Slot<Outgoing> slot) {
+        if (request.message() instanceof ApiVersionsRequestData hello
+                && hello.clientSoftwareName().length()
+                                + hello.clientSoftwareVersion().length()
+                        <= MAX_SOFTWARE_CHARS) {
+            software = new ClientInformation(hello.clientSoftwareName(), hello.clientSoftwareVersion());
+        }
         RequestContext context = new RequestContext(
                 request.version(),
                 request.correlationId(),
                 request.clientId(),
+                software,
                 asked.add(request.api().key()),
                 listener,
                 (InetSocketAddress) channel.channel().remoteAddress(),

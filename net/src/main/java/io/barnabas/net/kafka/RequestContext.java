@@ -6,6 +6,7 @@ import io.barnabas.net.login.Login;
 import io.barnabas.net.quota.MutationQuota;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
+import org.apache.kafka.common.network.ClientInformation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param apiVersion the version of the request's message
  * @param correlationId the client's number for the request
  * @param clientId the client's name for itself, or null
+ * @param software the client's library, as its ApiVersions request named it
  * @param first whether it is the connection's first request of its API
  * @param listener the listener that the client has connected to; Metadata answers with endpoints of the same listener
  * @param remote the client's address
@@ -29,6 +31,7 @@ public record RequestContext(
         short apiVersion,
         int correlationId,
         @Nullable String clientId,
+        ClientInformation software,
         boolean first,
         String listener,
         InetSocketAddress remote,

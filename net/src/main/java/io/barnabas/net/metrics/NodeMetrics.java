@@ -212,7 +212,7 @@ public final class NodeMetrics implements MultiCollector {
     }
 
     private int least(TopicInfo topic) {
-        return TopicConfigs.resolve(topic.configs(), broker.settings().explicit())
+        return TopicConfigs.resolve(topic.configs(), broker.nodeSettings().inForce())
                 .minInsyncReplicas();
     }
 

@@ -284,7 +284,8 @@ public final class KafkaApis {
                 api(ApiKeys.UPDATE_FEATURES, 0, 2, Gate.cluster(Operation.ALTER), new UpdateFeaturesHandler(broker))));
         served.addAll(ofSecurity(broker));
         served.addAll(ofShareGroups(broker));
-        served.add(api(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, 0, 0, Gate.open(), new GetTelemetrySubscriptionsHandler()));
+        served.add(api(
+                ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, 0, 0, Gate.open(), new GetTelemetrySubscriptionsHandler(broker)));
         served.add(api(ApiKeys.PUSH_TELEMETRY, 0, 0, Gate.open(), new PushTelemetryHandler(broker)));
         served.add(api(ApiKeys.SASL_HANDSHAKE, 0, 1, Gate.open(), new SaslHandshakeHandler()));
         served.add(api(ApiKeys.SASL_AUTHENTICATE, 0, 2, Gate.open(), new SaslAuthenticateHandler(logins)));

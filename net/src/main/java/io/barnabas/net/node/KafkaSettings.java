@@ -82,7 +82,7 @@ final class KafkaSettings {
         for (String key : List.copyOf(settings.keySet())) {
             if (key.startsWith("listener.name.") && key.endsWith(".ssl.client.auth")) {
                 problems.add(key + " is refused: set ssl.client.auth, which holds for all listeners");
-            } else if (!NodeKeys.all().containsKey(key)) {
+            } else if (!NodeKeys.all().containsKey(key) || isForeignSelector(key)) {
                 settings.remove(key);
                 unused.add(key);
             }
@@ -105,6 +105,13 @@ final class KafkaSettings {
             problems.add(String.join(" and ", keys) + " differ: set " + own
                     + " for all listeners, with principal=\"*\" and one keytab that has all their principals");
         }
+    }
+
+    /** Whether a key names a replica selector that is somebody's own class; consumers then read from leaders. */
+    private boolean isForeignSelector(String key) {
+        Setting<String> selector = NodeKeys.REPLICA_SELECTOR;
+        return key.equals(selector.name())
+                && selector.flaw(selector.in(settings)).isPresent();
     }
 
     /** Takes the controller's listener for that of the metadata quorum. */

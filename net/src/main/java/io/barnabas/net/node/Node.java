@@ -4,7 +4,6 @@ import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.replication.PartitionHostConfig;
 import io.barnabas.log.replication.ReplicaHost;
-import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.MetadataQuorumConfig;
@@ -15,6 +14,7 @@ import io.barnabas.metadata.group.NodeGroupCoordinator;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.ConnectionLimit;
@@ -314,13 +314,10 @@ public final class Node implements AutoCloseable {
                 TopicConfigs.resolve(Map.of(), config.broker().explicit()),
                 config.log().flush(),
                 config.log().flushInterval().toMillis(),
-                config.log().producerIdle().toMillis(),
-                config.log().catchUpBytesPerSecond(),
+                configAt(quorum.image()).host(),
                 config.log().retentionCheck().toMillis(),
-                config.log().cleaner(),
                 config.log().scrub(),
                 SegmentFiles.direct(),
-                config.log().moveBytesPerSecond(),
                 this::directoryFailed,
                 memory.unpacking(),
                 directories.metadata().featureLevel() >= FeatureLevels.Feature.RECOVERY_POINTS.level()));
@@ -411,7 +408,7 @@ public final class Node implements AutoCloseable {
     /** Starts the background tasks of a registered node: the reconciler, and the duties on the control thread. */
     private void startDuties(MetadataQuorum quorum, PartitionHost host, ScheduledThreadPoolExecutor control)
             throws NodeStartException {
-        Reconciler reconciler = new Reconciler(config.nodeId(), incarnation, host, this::logConfig);
+        Reconciler reconciler = new Reconciler(config.nodeId(), incarnation, host, this::configAt);
         stopSteps.add("the reconciler", reconciler::close);
         reconciler.start(quorum);
         LeaderReports reports = new LeaderReports(config.nodeId(), quorum, host, control);
@@ -432,14 +429,8 @@ public final class Node implements AutoCloseable {
         stopSteps.add("the duties", () -> duties.forEach(duty -> duty.cancel(false)));
     }
 
-    /**
-     * Resolves a topic's settings, and limits its batches to what the links between nodes carry: the topic may have been
-     * configured under a larger {@code message.max.bytes}.
-     */
-    private LogConfig logConfig(TopicInfo topic) {
-        LogConfig asked = TopicConfigs.resolve(topic.configs(), config.broker().explicit());
-        return asked.withMaxMessageBytes(Math.min(
-                asked.maxMessageBytes(), TopicConfigs.largestBatch(config.log().maxMessageBytes())));
+    private DynamicConfig configAt(MetadataImage image) {
+        return new DynamicConfig(image, config.nodeId(), config.broker().explicit());
     }
 
     private GroupCoordinator openGroups(MetadataQuorum quorum, MarkerWriter markers) throws NodeStartException {
@@ -464,8 +455,8 @@ public final class Node implements AutoCloseable {
     private List<KafkaListener> listeners(
             NodeBroker broker, AccessControl access, CompletableFuture<PeerRequests.Answers> peers, FileNeeds files)
             throws IOException, NodeStartException {
-        ConnectionLimit limit =
-                new ConnectionLimit("max.connections", config.sockets().maxConnections(), files.forClients());
+        ConnectionLimit limit = new ConnectionLimit(
+                "max.connections", () -> configAt(broker.quorum().image()).maxConnections(), files.forClients());
         KafkaEventLoops loops = new KafkaEventLoops(config.sockets().threads());
         stopSteps.add("the event loops", loops::close);
         ApiTable apis = KafkaApis.of(broker, loops.logins());

@@ -1,6 +1,5 @@
 package io.barnabas.net.node;
 
-import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.index.IndexConfig;
@@ -149,26 +148,18 @@ public record NodeConfig(
      * @param flush {@code log.flush}
      * @param flushInterval {@code log.flush.interval.ms}
      * @param maxMessageBytes {@code message.max.bytes}
-     * @param producerIdle {@code producer.id.expiration.ms}
-     * @param catchUpBytesPerSecond {@code replica.catchup.bytes.per.second}
      * @param retentionCheck {@code log.retention.check.interval.ms}
      * @param scrub {@code log.scrub.*}
-     * @param cleaner {@code log.cleaner.*}
      * @param index {@code log.index.*}
-     * @param moveBytesPerSecond {@code replica.alter.log.dirs.io.max.bytes.per.second}
      * @param lagTime {@code replica.lag.time.max.ms}
      */
     public record Log(
             FlushMode flush,
             Duration flushInterval,
             int maxMessageBytes,
-            Duration producerIdle,
-            long catchUpBytesPerSecond,
             Duration retentionCheck,
             ScrubConfig scrub,
-            CleanerConfig cleaner,
             IndexConfig index,
-            long moveBytesPerSecond,
             Duration lagTime) {}
 
     /** Reads a settings file, and logs what does not keep the node from starting. */

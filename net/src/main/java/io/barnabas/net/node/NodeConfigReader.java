@@ -1,6 +1,5 @@
 package io.barnabas.net.node;
 
-import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.index.IndexConfig;
@@ -283,22 +282,14 @@ final class NodeConfigReader {
                 FlushMode.valueOf(get(NodeKeys.LOG_FLUSH).toUpperCase(Locale.ROOT)),
                 millis(NodeKeys.LOG_FLUSH_INTERVAL_MS),
                 get(TopicConfigs.MESSAGE_MAX_BYTES),
-                millis(NodeKeys.PRODUCER_ID_EXPIRATION_MS),
-                get(NodeKeys.REPLICA_CATCHUP_BYTES_PER_SECOND),
                 millis(NodeKeys.LOG_RETENTION_CHECK_INTERVAL_MS),
                 new ScrubConfig(
                         get(NodeKeys.LOG_SCRUB_BYTES_PER_SECOND),
                         TimeUnit.HOURS.toMillis(get(NodeKeys.LOG_SCRUB_INTERVAL_HOURS))),
-                new CleanerConfig(
-                        get(NodeKeys.LOG_CLEANER_ENABLE),
-                        get(NodeKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE),
-                        get(NodeKeys.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND),
-                        get(NodeKeys.LOG_CLEANER_BACKOFF_MS)),
                 new IndexConfig(
                         get(NodeKeys.LOG_INDEX_CACHE_BYTES),
                         get(NodeKeys.LOG_INDEX_WRITE_BUFFER_BYTES),
                         get(NodeKeys.LOG_INDEX_REBUILD_BYTES_PER_SECOND)),
-                get(NodeKeys.MOVE_BYTES_PER_SECOND),
                 millis(NodeKeys.REPLICA_LAG_TIME_MAX_MS));
     }
 

@@ -3,10 +3,8 @@ package io.barnabas.net.node;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.replication.PartitionHost;
-import io.barnabas.log.rules.LogConfig;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.node.rules.ReconcilePlan;
 import io.barnabas.net.node.rules.ReconcilePlan.Action;
 import java.time.Duration;
@@ -49,7 +47,7 @@ final class Reconciler implements AutoCloseable {
     private final int nodeId;
     private final UUID incarnation;
     private final PartitionHost host;
-    private final Function<TopicInfo, LogConfig> configs;
+    private final Function<MetadataImage, DynamicConfig> configs;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("reconciler").factory());
     private final AtomicReference<MetadataImage> newest = new AtomicReference<>();
@@ -62,7 +60,7 @@ final class Reconciler implements AutoCloseable {
     private long plannedNs = System.nanoTime() - PLAN_EVERY.toNanos();
     private MetadataQuorum.@Nullable Subscription subscription;
 
-    Reconciler(int nodeId, UUID incarnation, PartitionHost host, Function<TopicInfo, LogConfig> configs) {
+    Reconciler(int nodeId, UUID incarnation, PartitionHost host, Function<MetadataImage, DynamicConfig> configs) {
         this.nodeId = nodeId;
         this.incarnation = incarnation;
         this.host = host;
@@ -79,7 +77,9 @@ final class Reconciler implements AutoCloseable {
         if (newest.getAndSet(next) == null) {
             run(() -> {
                 MetadataImage latest = newest.getAndSet(null);
-                boolean same = image.topics() == latest.topics() && image.nodes() == latest.nodes();
+                boolean same = image.topics() == latest.topics()
+                        && image.nodes() == latest.nodes()
+                        && image.configs() == latest.configs();
                 image = latest;
                 if (!same) {
                     planSoon();
@@ -108,8 +108,10 @@ final class Reconciler implements AutoCloseable {
         Set<UUID> running = host.replicas().stream()
                 .map(PartitionReplica::partitionId)
                 .collect(Collectors.toCollection(HashSet::new));
+        DynamicConfig config = configs.apply(image);
+        host.configure(config.host());
         ReconcilePlan plan = ReconcilePlan.of(
-                image, nodeId, incarnation, new ReconcilePlan.Local(running, Map.copyOf(told)), configs);
+                image, nodeId, incarnation, new ReconcilePlan.Local(running, Map.copyOf(told)), config::log);
         steps.clear();
         planAgain = false;
         for (Action action : plan.actions()) {

@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the newest metrics report of each client that reports to this node (KIP-714). */
 public final class ClientReports {
 
-    /** The interval at which clients report. */
+    /** The interval at which clients report {@link #WANTED}. */
     public static final int INTERVAL_MS = 15_000;
 
-    /** The largest report; the requested metrics of a client never take as much. */
-    public static final int MOST_BYTES = 256 << 10;
+    /** The largest report, as by Kafka's default. */
+    public static final int MOST_BYTES = 1 << 20;
 
     private static final String PREFIX = "org.apache.kafka.";
 
-    /** The metrics that are requested of clients: those that show why a client is slow. */
+    /** The metrics that show why a client is slow. */
     public static final List<String> WANTED = List.of(
             PREFIX + "consumer.time.between.poll",
             PREFIX + "consumer.poll.idle.ratio",
@@ -45,7 +45,7 @@ public final class ClientReports {
 
     private static final int MOST_CLIENTS = 10_000;
     private static final int MOST_VALUES = 200;
-    private static final long KEPT_NS = TimeUnit.MILLISECONDS.toNanos(4L * INTERVAL_MS);
+    private static final int LONGEST_NAME = 200;
 
     private final Map<Uuid, Report> reports = new ConcurrentHashMap<>();
 
@@ -55,7 +55,8 @@ public final class ClientReports {
      * @param clientId the client's {@code client.id}
      * @param values the values by metric name, without {@code org.apache.kafka.}
      */
-    public record Report(String clientId, String principal, String address, Map<String, Double> values, long atNs) {
+    public record Report(
+            String clientId, String principal, String address, Map<String, Double> values, long expiresNs) {
 
         /** Returns why the client may be slow, in words; empty when no metric shows it. */
         public Optional<String> reason() {
@@ -85,23 +86,27 @@ public final class ClientReports {
      * Takes a client's report.
      *
      * @param metrics OTLP, not compressed
+     * @param intervalMs the interval at which the client reports
      * @throws InvalidProtocolBufferException when the report is not OTLP
      */
-    public void take(Uuid client, @Nullable String clientId, String principal, String address, byte[] metrics)
+    public void take(
+            Uuid client, @Nullable String clientId, String principal, String address, byte[] metrics, int intervalMs)
             throws InvalidProtocolBufferException {
         Map<String, Double> values = new TreeMap<>();
         MetricsData.parseFrom(metrics).getResourceMetricsList().stream()
                 .flatMap(resource -> resource.getScopeMetricsList().stream())
                 .flatMap(scope -> scope.getMetricsList().stream())
-                .filter(metric -> metric.getName().startsWith(PREFIX))
-                .limit(MOST_VALUES)
+                .filter(metric ->
+                        metric.getName().startsWith(PREFIX) && metric.getName().length() <= LONGEST_NAME)
+                .takeWhile(metric -> values.size() < MOST_VALUES)
                 .forEach(metric -> value(metric)
-                        .ifPresent(
-                                value -> values.merge(metric.getName().substring(PREFIX.length()), value, Math::max)));
+                        .ifPresent(value -> values.merge(
+                                metric.getName().substring(PREFIX.length()).intern(), value, Math::max)));
         long nowNs = System.nanoTime();
-        reports.values().removeIf(report -> nowNs - report.atNs() > KEPT_NS);
+        reports.values().removeIf(report -> nowNs - report.expiresNs() > 0);
         if (reports.size() < MOST_CLIENTS || reports.containsKey(client)) {
-            reports.put(client, new Report(clientId == null ? "" : clientId, principal, address, values, nowNs));
+            long expiresNs = nowNs + TimeUnit.MILLISECONDS.toNanos(intervalMs + 3L * INTERVAL_MS);
+            reports.put(client, new Report(clientId == null ? "" : clientId, principal, address, values, expiresNs));
         }
     }
 
@@ -125,7 +130,7 @@ public final class ClientReports {
         long nowNs = System.nanoTime();
         Map<Uuid, Report> recent = new LinkedHashMap<>();
         reports.forEach((client, report) -> {
-            if (nowNs - report.atNs() <= KEPT_NS) {
+            if (nowNs - report.expiresNs() <= 0) {
                 recent.put(client, report);
             }
         });

@@ -42,6 +42,14 @@ class SettingsFilesTest {
                         + (table.introduction().isEmpty() ? "" : code(table.introduction()) + "\n\n")
                         + rows(table.settings().values(), false))
                 .collect(Collectors.joining("\n"));
+        compareTable(
+                "dynamic-settings.md",
+                "dynamic settings",
+                rows(DynamicKeys.ONLY_DYNAMIC.settings().values(), false));
+        compareTable(
+                "dynamic-settings.md",
+                "client metrics settings",
+                rows(ClientMetricsConfigs.all().values(), false));
         compareTable("settings.md", "node settings", nodes);
         compareTable("settings.md", "topic settings", rows(TopicConfigs.all().values(), true));
         Map<Boolean, List<Setting<?>>> ofQueues = GroupConfigs.all().values().stream()

@@ -286,7 +286,10 @@ class TopicConfigsTest {
     void aValueIsShownWithAllThatItHides() {
         Setting<?> retention = TopicConfigs.all().get("retention.ms");
         Map<String, String> node = Map.of("log.retention.hours", "48", "log.retention.minutes", "90");
-        assertThat(retention.sources(Map.of("retention.ms", " 7"), ConfigSource.TOPIC_CONFIG, node))
+        assertThat(retention.sources(
+                        Map.of("retention.ms", " 7"),
+                        ConfigSource.TOPIC_CONFIG,
+                        new NodeSettings(Map.of(), Map.of(), node)))
                 .containsExactly(
                         new Setting.Source("retention.ms", "7", ConfigSource.TOPIC_CONFIG),
                         new Setting.Source("log.retention.minutes", "90", ConfigSource.STATIC_BROKER_CONFIG),
@@ -299,7 +302,9 @@ class TopicConfigsTest {
     void aValueThatNobodySetIsTheDefault() {
         assertThat(TopicConfigs.all().get("segment.ms").text(Map.of(), Map.of()))
                 .isEqualTo("604800000");
-        assertThat(TopicConfigs.all().get("preallocate").sources(Map.of(), ConfigSource.TOPIC_CONFIG, Map.of()))
+        assertThat(TopicConfigs.all()
+                        .get("preallocate")
+                        .sources(Map.of(), ConfigSource.TOPIC_CONFIG, new NodeSettings(Map.of(), Map.of(), Map.of())))
                 .containsExactly(new Setting.Source("preallocate", "false", ConfigSource.DEFAULT_CONFIG));
     }
 }

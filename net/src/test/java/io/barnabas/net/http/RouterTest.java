@@ -10,6 +10,8 @@ import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
+import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.access.AccessControl;
 import io.barnabas.net.kafka.testing.FakeBroker;
 import io.barnabas.net.kafka.testing.ServedBroker;
@@ -339,6 +341,20 @@ class RouterTest {
 
     @Test
     void clientsSayWhyTheyAreSlow() throws Exception {
+        broker.quorum()
+                .propose(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.NEWEST))
+                .get();
+        Map<String, String> subscription = Map.of(
+                "metrics",
+                "org.apache.kafka.consumer",
+                "interval.ms",
+                "500",
+                "match",
+                "client_software_name=apache-kafka-java");
+        broker.quorum()
+                .propose(new MetadataCommand.AlterConfigs(
+                        new ConfigResource.ClientMetrics("slow"), subscription, List.of()))
+                .get();
         try (HttpListener site = open();
                 KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                         Map.of(

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -151,6 +152,7 @@ class LinearWorkTest {
                 api.maxVersion(),
                 1,
                 "test",
+                ClientInformation.EMPTY,
                 true,
                 FakeBroker.LISTENER,
                 new InetSocketAddress("127.0.0.1", 1),

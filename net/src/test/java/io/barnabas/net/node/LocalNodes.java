@@ -23,6 +23,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** A cluster of nodes in this process, on free ports of the loopback address, each with a directory of its own. */
 final class LocalNodes implements AutoCloseable {
 
+    /** Stands for the number of each node in the value of a setting. */
+    static final String ID = "{id}";
+
     private final String clusterId = ClusterId.random();
     private final Map<Integer, NodeConfig> configs = new TreeMap<>();
     private final Map<Integer, Node> running = new HashMap<>();
@@ -66,7 +69,8 @@ final class LocalNodes implements AutoCloseable {
             if (id > voterCount) {
                 settings.put("raft.listener", "127.0.0.1:" + ports.get(3 * id - 2));
             }
-            settings.putAll(more);
+            String own = Integer.toString(id);
+            more.forEach((key, value) -> settings.put(key, value.replace(ID, own)));
             NodeConfig config = NodeConfig.of(directory.resolve("node-" + id), settings);
             DataDirectories.format(config, clusterId);
             configs.put(id, config);

@@ -23,10 +23,11 @@ public final class CleanerThread implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CleanerThread.class);
     private static final long STOP_TIMEOUT_MS = 10_000;
+    private static final long BACKOFF_STEP_MS = 1_000;
     /** The number of backoffs for which a log rests after its cleaning has failed. */
     private static final int FAILED_BACKOFFS = 20;
 
-    private final CleanerConfig config;
+    private final Supplier<CleanerConfig> config;
     private final Supplier<? extends Collection<? extends CleanableLog>> logs;
     private final LongSupplier clockMs;
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -41,7 +42,7 @@ public final class CleanerThread implements AutoCloseable {
      * @param clockMs the time of day
      */
     public CleanerThread(
-            CleanerConfig config,
+            Supplier<CleanerConfig> config,
             DecompressionBudget unpacking,
             Supplier<? extends Collection<? extends CleanableLog>> logs,
             LongSupplier clockMs) {
@@ -49,16 +50,16 @@ public final class CleanerThread implements AutoCloseable {
         this.logs = logs;
         this.clockMs = clockMs;
         this.cleaner = new LogCleaner(
-                config.dedupeBufferBytes(),
+                () -> config.get().dedupeBufferBytes(),
                 unpacking,
-                new IoThrottle(config.ioMaxBytesPerSecond(), System::nanoTime, this::rest),
+                new IoThrottle(() -> config.get().ioMaxBytesPerSecond(), System::nanoTime, this::rest),
                 this::isStopped);
         this.thread = Thread.ofPlatform().name("log-cleaner").daemon().unstarted(this::run);
     }
 
     /** Starts the thread, unless {@code log.cleaner.enable} is off. */
     public void start() {
-        if (config.enabled()) {
+        if (config.get().enabled()) {
             thread.start();
         }
     }
@@ -77,8 +78,16 @@ public final class CleanerThread implements AutoCloseable {
                 LOG.warn("looking for logs to clean failed and is tried again", e);
             }
             if (!worked) {
-                rest(TimeUnit.MILLISECONDS.toNanos(config.backoffMs()));
+                backOff();
             }
+        }
+    }
+
+    /** Rests for {@code log.cleaner.backoff.ms}, which may be shortened meanwhile. */
+    private void backOff() {
+        for (long restedMs = 0; restedMs < config.get().backoffMs() && !isStopped(); restedMs += BACKOFF_STEP_MS) {
+            rest(TimeUnit.MILLISECONDS.toNanos(
+                    Math.min(BACKOFF_STEP_MS, config.get().backoffMs() - restedMs)));
         }
     }
 
@@ -114,7 +123,7 @@ public final class CleanerThread implements AutoCloseable {
             if (report.isPresent()) {
                 cleaned(log, plan, report.get(), nowMs);
             } else {
-                restUntilMs.put(log.name(), nowMs + config.backoffMs());
+                restUntilMs.put(log.name(), nowMs + config.get().backoffMs());
             }
         } catch (InterruptedIOException e) {
             LOG.debug("{}: {}", log.name(), e.getMessage());
@@ -148,7 +157,7 @@ public final class CleanerThread implements AutoCloseable {
 
     private void failed(CleanableLog log, long nowMs) {
         status = status.plusFailure();
-        restUntilMs.put(log.name(), nowMs + FAILED_BACKOFFS * config.backoffMs());
+        restUntilMs.put(log.name(), nowMs + FAILED_BACKOFFS * config.get().backoffMs());
     }
 
     private boolean isStopped() {

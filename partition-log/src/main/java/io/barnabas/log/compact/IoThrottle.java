@@ -1,6 +1,7 @@
 package io.barnabas.log.compact;
 
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -13,7 +14,10 @@ public final class IoThrottle {
     /** The shortest wait; shorter ones are added up. */
     private static final long SHORTEST_REST_NANOS = 20_000_000;
 
-    private final double bytesPerSecond;
+    /** The longest wait after which a changed rate is noticed. */
+    private static final long LONGEST_REST_NANOS = 1_000_000_000;
+
+    private final DoubleSupplier bytesPerSecond;
     private final LongSupplier nanos;
     private final LongConsumer rest;
     private long paidUntil;
@@ -24,19 +28,25 @@ public final class IoThrottle {
      * @param rest waits for a number of nanoseconds
      */
     public IoThrottle(double bytesPerSecond, LongSupplier nanos, LongConsumer rest) {
+        this(() -> bytesPerSecond, nanos, rest);
+    }
+
+    /** Creates a throttle whose rate may change; 0 is no limit. */
+    public IoThrottle(DoubleSupplier bytesPerSecond, LongSupplier nanos, LongConsumer rest) {
         this.bytesPerSecond = bytesPerSecond;
         this.nanos = nanos;
         this.rest = rest;
     }
 
     /** Returns a throttle that blocks the calling thread; 0 for no limit. */
-    public static IoThrottle of(long bytesPerSecond) {
-        return bytesPerSecond == 0 ? NONE : new IoThrottle(bytesPerSecond, System::nanoTime, LockSupport::parkNanos);
+    public static IoThrottle of(DoubleSupplier bytesPerSecond) {
+        return new IoThrottle(bytesPerSecond, System::nanoTime, LockSupport::parkNanos);
     }
 
     /** Counts bytes that were read or written, and waits when the rate was exceeded. */
     public synchronized void used(long bytes) {
-        double cost = bytes / bytesPerSecond * 1e9;
+        double rate = bytesPerSecond.getAsDouble();
+        double cost = rate == 0 ? 0 : bytes / rate * 1e9;
         if (cost < 1) {
             return;
         }
@@ -46,8 +56,9 @@ public final class IoThrottle {
             used = true;
         }
         paidUntil += (long) cost;
-        if (paidUntil - now >= SHORTEST_REST_NANOS) {
-            rest.accept(paidUntil - now);
+        for (long left = paidUntil - now; left >= SHORTEST_REST_NANOS && used; left -= LONGEST_REST_NANOS) {
+            rest.accept(Math.min(left, LONGEST_REST_NANOS));
+            used = rate == bytesPerSecond.getAsDouble();
         }
     }
 }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +41,7 @@ public final class LogCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
     private static final int PIECE = 1 << 20;
 
-    private final long keyMapBytes;
+    private final LongSupplier keyMapBytes;
     private final DecompressionBudget unpacking;
     private final IoThrottle throttle;
     private final BooleanSupplier stopping;
@@ -53,6 +54,11 @@ public final class LogCleaner {
      * @param stopping cleaning ends soon after this becomes true
      */
     public LogCleaner(long keyMapBytes, DecompressionBudget unpacking, IoThrottle throttle, BooleanSupplier stopping) {
+        this(() -> keyMapBytes, unpacking, throttle, stopping);
+    }
+
+    /** Creates a cleaner that asks for its memory before each cleaning. */
+    LogCleaner(LongSupplier keyMapBytes, DecompressionBudget unpacking, IoThrottle throttle, BooleanSupplier stopping) {
         this.keyMapBytes = keyMapBytes;
         this.unpacking = unpacking;
         this.throttle = throttle;
@@ -91,7 +97,7 @@ public final class LogCleaner {
         Map<Long, Long> lastOffsets = log.lastOffsets();
         BatchReader reader = new BatchReader(log.segments(), PIECE);
         long from = plan.fromOffset();
-        try (KeyMap keys = KeyMap.of(recordsIn(log.segments(), plan), keyMapBytes)) {
+        try (KeyMap keys = KeyMap.of(recordsIn(log.segments(), plan), keyMapBytes.getAsLong())) {
             while (from < plan.toOffset()) {
                 if (from > plan.fromOffset()) {
                     keys.clear();

@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,10 +59,11 @@ public final class ReplicaMoves implements AutoCloseable {
     /**
      * @param bytesPerSecond how fast files are copied
      */
-    public ReplicaMoves(LogDirectories directories, SegmentFiles files, long bytesPerSecond, Replicas replicas) {
+    public ReplicaMoves(
+            LogDirectories directories, SegmentFiles files, DoubleSupplier bytesPerSecond, Replicas replicas) {
         this.directories = directories;
         this.files = files;
-        this.throttle = new IoThrottle(bytesPerSecond, System::nanoTime, LockSupport::parkNanos);
+        this.throttle = IoThrottle.of(bytesPerSecond);
         this.replicas = replicas;
     }
 

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Sends a leader's log to one follower, from the offset that the follower asked for: batches that are not yet in the files
@@ -19,6 +21,7 @@ import java.util.List;
 final class FollowerStream {
 
     private static final int FRAME_BYTES = 1 << 20;
+    private static final long THROTTLED_MS = 100;
 
     private final LocalReplica replica;
     private final ReplicaDriver leader;
@@ -94,9 +97,21 @@ final class FollowerStream {
 
     /** Reads batches from the segment files. Called by a thread that may block. */
     private void read(long from) {
+        int allowed = isVoter
+                ? FRAME_BYTES
+                : environment.throttle().allowed(replica.partitionId(), to.node(), FRAME_BYTES, System.nanoTime());
+        if (allowed == 0) {
+            CompletableFuture.delayedExecutor(THROTTLED_MS, TimeUnit.MILLISECONDS, environment.copier())
+                    .execute(() -> replica.inLine(running -> {
+                        reading = false;
+                        goOn();
+                    }));
+            return;
+        }
         try {
-            ByteBuffer batches = batchesFrom(from);
+            ByteBuffer batches = batchesFrom(from, allowed);
             if (!isVoter) {
+                environment.throttle().sent(replica.partitionId(), to.node(), batches.limit(), System.nanoTime());
                 environment.copying().used(batches.limit());
             }
             long end = endOf(batches, from);
@@ -119,9 +134,9 @@ final class FollowerStream {
         }
     }
 
-    private ByteBuffer batchesFrom(long from) throws IOException {
+    private ByteBuffer batchesFrom(long from, int maxBytes) throws IOException {
         LogSlice slice =
-                leader.log().segments().slice(from, leader.log().segments().logEndOffset(), FRAME_BYTES, true);
+                leader.log().segments().slice(from, leader.log().segments().logEndOffset(), maxBytes, true);
         try {
             ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
             while (bytes.hasRemaining()) {

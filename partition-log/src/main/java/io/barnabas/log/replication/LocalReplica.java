@@ -36,7 +36,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.IsolationLevel;
@@ -339,7 +338,9 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     @Override
     public Optional<CleanableLog> cleanable() {
-        return Optional.ofNullable(servedLog()).map(open -> new CleanableReplica(this, open));
+        // Until the metadata has told of the partition, its settings are the node's defaults and not the topic's.
+        return Optional.ofNullable(preference.isEmpty() ? null : servedLog())
+                .map(open -> new CleanableReplica(this, open));
     }
 
     @Override
@@ -356,6 +357,14 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
                 Math.max(committed, running.log().endOffset()),
                 // A transaction may have begun below what is left of the log.
                 Math.clamp(stableOffset, start, committed));
+    }
+
+    @Override
+    public long followerEndOffset(int node) {
+        ReplicaDriver running = driver;
+        return running != null && environment.isAlive().test(node)
+                ? running.state().syncedOn(node)
+                : -1;
     }
 
     @Override
@@ -502,44 +511,13 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         if (open == null) {
             return CompletableFuture.completedFuture(TimestampOffset.NONE);
         }
-        long start = offsets().logStartOffset();
-        long limit = offsets().limit(isolation);
-        return switch (query) {
-            case OffsetQuery.Earliest earliest -> at(start, start);
-            case OffsetQuery.Latest latest -> at(limit, limit - 1);
-            case OffsetQuery.MaxTimestamp max ->
-                search(open, () -> open.segments().findMaxTimestamp(start, limit));
-            case OffsetQuery.AtOrAfter time ->
-                search(open, () -> open.segments().find(time.timestampMs(), start, limit));
-        };
-    }
-
-    private CompletableFuture<TimestampOffset> at(long offset, long epochOf) {
-        return CompletableFuture.completedFuture(
-                new TimestampOffset(offset, -1, history().epochOf(epochOf)));
+        return new OffsetLookup(open.segments(), history(), environment.blocking(), e -> failToRead(open, e))
+                .find(query, offsets().logStartOffset(), offsets().limit(isolation));
     }
 
     private LeaderHistory history() {
         ReplicaDriver running = driver;
         return running == null ? LeaderHistory.NEW : running.state().stored().history();
-    }
-
-    @FunctionalInterface
-    private interface Search {
-        TimestampOffset run() throws IOException;
-    }
-
-    private CompletableFuture<TimestampOffset> search(ReplicaLog open, Search search) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return search.run();
-                    } catch (IOException e) {
-                        failToRead(open, e);
-                        throw new CompletionException(e);
-                    }
-                },
-                environment.blocking());
     }
 
     /** Stops the replica when {@code e} comes from the disk, and not from a log that is closing. */

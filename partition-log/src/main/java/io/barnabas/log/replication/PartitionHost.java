@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.LedPartition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
@@ -31,6 +32,9 @@ public interface PartitionHost extends AutoCloseable {
      * replicas may be added at the same time, each by one caller at a time.
      */
     CompletableFuture<PartitionReplica> add(PartitionSpec spec);
+
+    /** Puts changed settings of the node in force. */
+    void configure(DynamicHostConfig changed);
 
     /** Stops a replica and deletes its files. */
     CompletableFuture<Void> remove(UUID partitionId);

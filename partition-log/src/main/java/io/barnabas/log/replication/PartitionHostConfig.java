@@ -1,6 +1,6 @@
 package io.barnabas.log.replication;
 
-import io.barnabas.log.CleanerConfig;
+import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.ScrubConfig;
@@ -29,13 +29,10 @@ import java.util.function.Function;
  * @param defaults settings of a partition until its own are known
  * @param flushMode {@code log.flush}
  * @param flushIntervalMs {@code log.flush.interval.ms}, of use with {@link FlushMode#ASYNC} only
- * @param producerIdleMs {@code producer.id.expiration.ms}
- * @param catchUpBytesPerSecond {@code replica.catchup.bytes.per.second}, 0 for no limit
+ * @param dynamic the settings that can change, as they are at the start
  * @param retentionCheckMs {@code log.retention.check.interval.ms}
- * @param cleaner how logs are compacted
  * @param scrub {@code log.scrub.*}
  * @param files the file system under the partitions' segments
- * @param moveBytesPerSecond {@code replica.alter.log.dirs.io.max.bytes.per.second}
  * @param listener is told of log directories that fail
  * @param unpacking memory for decompressing records, for all purposes
  * @param hasRecoveryPoints whether every release that may have run on these directories has kept the recovery points up to
@@ -52,13 +49,10 @@ public record PartitionHostConfig(
         LogConfig defaults,
         FlushMode flushMode,
         long flushIntervalMs,
-        long producerIdleMs,
-        long catchUpBytesPerSecond,
+        DynamicHostConfig dynamic,
         long retentionCheckMs,
-        CleanerConfig cleaner,
         ScrubConfig scrub,
         SegmentFiles files,
-        long moveBytesPerSecond,
         LogDirectories.Listener listener,
         MemoryShare unpacking,
         boolean hasRecoveryPoints) {}

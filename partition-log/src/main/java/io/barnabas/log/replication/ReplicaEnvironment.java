@@ -4,6 +4,7 @@ import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.directory.LogDirectories;
+import io.barnabas.log.rules.ReplicationThrottle;
 import io.barnabas.log.segment.SegmentFiles;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -18,7 +19,6 @@ import java.util.function.LongSupplier;
  * @param files the file system under the segments
  * @param directories the log directories
  * @param flushMode {@code log.flush}
- * @param producerIdleMs {@code producer.id.expiration.ms}
  * @param unpacking memory for decompressing batches
  * @param intake threads for batches that take long to check
  * @param disk runs writes and syncs
@@ -27,6 +27,7 @@ import java.util.function.LongSupplier;
  * @param network reaches the other nodes' replicas
  * @param copier runs the reads of the log for learners
  * @param copying limits how fast the log is sent to all learners together
+ * @param throttle limits that further for the partitions of a throttled reassignment
  * @param isAlive whether a node is heard
  * @param isAwake whether this process has been running of late, so that it may still lead
  * @param elected is given each replica that begins to serve as leader
@@ -36,7 +37,6 @@ record ReplicaEnvironment(
         SegmentFiles files,
         LogDirectories directories,
         FlushMode flushMode,
-        long producerIdleMs,
         DecompressionBudget unpacking,
         IntakeThreads intake,
         DiskThreads disk,
@@ -45,6 +45,7 @@ record ReplicaEnvironment(
         ReplicaNetwork network,
         Executor copier,
         IoThrottle copying,
+        ReplicationThrottle throttle,
         IntPredicate isAlive,
         BooleanSupplier isAwake,
         Consumer<LocalReplica> elected) {}

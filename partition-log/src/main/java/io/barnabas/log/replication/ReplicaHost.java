@@ -1,6 +1,7 @@
 package io.barnabas.log.replication;
 
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.LedPartition;
 import io.barnabas.log.LostDataException;
 import io.barnabas.log.PartitionReplica;
@@ -18,6 +19,7 @@ import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaRules;
 import io.barnabas.log.replication.rules.ReplicaState;
 import io.barnabas.log.replication.rules.StoredState;
+import io.barnabas.log.rules.ReplicationThrottle;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.SegmentLogConfig;
 import io.barnabas.log.upkeep.ReplicaChores;
@@ -77,9 +79,11 @@ public final class ReplicaHost implements PartitionHost {
     private final ReplicaMoves moves;
     private final ReplicaChores chores;
     private final PeerMonitor neighbours;
+    private volatile DynamicHostConfig dynamic;
 
     private ReplicaHost(PartitionHostConfig config, LogDirectories directories) {
         this.config = config;
+        this.dynamic = config.dynamic();
         this.directories = directories;
         this.neighbours = new PeerMonitor(config.nodeId(), config.network(), config.patienceMs(), replicas);
         DecompressionBudget unpacking = new DecompressionBudget(config.unpacking());
@@ -88,7 +92,6 @@ public final class ReplicaHost implements PartitionHost {
                 config.files(),
                 directories,
                 config.flushMode(),
-                config.producerIdleMs(),
                 unpacking,
                 IntakeThreads.start(),
                 disk,
@@ -96,18 +99,19 @@ public final class ReplicaHost implements PartitionHost {
                 System::currentTimeMillis,
                 config.network(),
                 copier,
-                IoThrottle.of(config.catchUpBytesPerSecond()),
+                IoThrottle.of(() -> dynamic.catchUpBytesPerSecond()),
+                new ReplicationThrottle(),
                 neighbours::isAlive,
                 neighbours::isAwake,
                 this::elected);
-        this.moves = new ReplicaMoves(directories, config.files(), config.moveBytesPerSecond(), new ForMoves());
+        this.moves = new ReplicaMoves(directories, config.files(), () -> dynamic.moveBytesPerSecond(), new ForMoves());
         this.chores = new ReplicaChores(
                 replicas::values,
                 new ReplicaChores.Pace(
                         config.flushMode(),
                         config.flushIntervalMs(),
                         config.retentionCheckMs(),
-                        config.cleaner(),
+                        () -> dynamic.cleaner(),
                         config.scrub(),
                         config.indexConfig().rebuildBytesPerSecond()),
                 unpacking);
@@ -196,7 +200,7 @@ public final class ReplicaHost implements PartitionHost {
                         RecoveryPoint.read(recoveryPoint, point -> directories.storeRecoveryPoint(id, point)),
                         directories.index(id, root),
                         config.flushMode(),
-                        config.producerIdleMs(),
+                        () -> dynamic.producerIdleMs(),
                         disk,
                         environment.clockMs()),
                 SegmentLogConfig.of(replica.config(), environment.unpacking()),
@@ -220,6 +224,12 @@ public final class ReplicaHost implements PartitionHost {
         replica.begin(driver);
         replicas.put(replica.partitionId(), replica);
         replica.inLine(ReplicaDriver::begin);
+    }
+
+    @Override
+    public void configure(DynamicHostConfig changed) {
+        dynamic = changed;
+        environment.throttle().configure(changed.throttled());
     }
 
     @Override

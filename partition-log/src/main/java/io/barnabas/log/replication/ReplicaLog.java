@@ -72,7 +72,7 @@ final class ReplicaLog implements Closeable {
             RecoveryPoint recoveryPoint,
             IndexSink index,
             FlushMode flushMode,
-            long producerIdleMs,
+            LongSupplier producerIdleMs,
             DiskThreads disk,
             LongSupplier clockMs) {}
 
@@ -231,7 +231,7 @@ final class ReplicaLog implements Closeable {
     }
 
     private ProducerSnapshot snapshot() {
-        producers.expire(setting.clockMs().getAsLong(), setting.producerIdleMs());
+        producers.expire(setting.clockMs().getAsLong(), setting.producerIdleMs().getAsLong());
         return new ProducerSnapshot(endOffset, owner.highWatermark(), producers.copy());
     }
 

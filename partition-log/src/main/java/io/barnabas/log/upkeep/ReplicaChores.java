@@ -56,7 +56,7 @@ public final class ReplicaChores implements AutoCloseable {
             FlushMode flushMode,
             long flushIntervalMs,
             long retentionCheckMs,
-            CleanerConfig cleaner,
+            Supplier<CleanerConfig> cleaner,
             ScrubConfig scrub,
             long indexBytesPerSecond) {}
 

@@ -43,4 +43,10 @@ class IoThrottleTest {
         limit(Double.MAX_VALUE).used(Long.MAX_VALUE);
         assertThat(rested.get()).isZero();
     }
+
+    @Test
+    void aChangedRateEndsALongRest() {
+        new IoThrottle(() -> rested.get() == 0 ? 1 : 0, clock::get, rested::addAndGet).used(1_000_000);
+        assertThat(rested.get()).isEqualTo(TimeUnit.SECONDS.toNanos(1));
+    }
 }

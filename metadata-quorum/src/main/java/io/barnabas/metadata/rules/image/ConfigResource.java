@@ -20,4 +20,8 @@ public sealed interface ConfigResource {
     /** The defaults of all nodes, Kafka's broker resource with an empty name. */
     @Tag(3)
     record AllNodes() implements ConfigResource {}
+
+    /** A subscription to client metrics (KIP-714), by name. */
+    @Tag(5)
+    record ClientMetrics(String name) implements ConfigResource {}
 }

@@ -25,6 +25,8 @@ public final class FeatureLevels {
         RECOVERY_POINTS(2, "replicas that miss log files which vanished"),
         /** Settings of one node or of all, and subscriptions to client metrics, are kept in the metadata. */
         DYNAMIC_SETTINGS(3, "settings that change while nodes run"),
+        /** Leaders send consumers to followers (KIP-392), which earlier releases would send back. */
+        FOLLOWER_FETCHING(3, "consumers that read in their own rack"),
         /** Groups of Kafka Streams' own protocol (KIP-1071). */
         STREAMS_GROUPS(3, "Streams groups"),
         /** Delegation tokens are kept in the metadata. */

@@ -1,8 +1,6 @@
 package io.barnabas.metadata.rules.image;
 
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 
 /** The settings of a node that can be changed while it runs; the metadata keeps them under the node's resource. */
 public final class NodeOverrides {
@@ -13,25 +11,11 @@ public final class NodeOverrides {
      */
     public static final String DRAINED = "node.drained";
 
-    /** The description of {@link #DRAINED} for operators. */
-    public static final String DOCUMENTATION = "Whether the node leads no partition while another replica can.";
-
     private NodeOverrides() {}
 
-    /** The names of all these settings. */
-    public static Set<String> keys() {
-        return Set.of(DRAINED);
-    }
-
-    /** Returns why a value is invalid for its key; empty when it is valid. */
-    public static Optional<String> flaw(String key, String value) {
-        if (!keys().contains(key)) {
-            return Optional.of("setting '" + key
-                    + "' of a node is read when it starts: change its node.properties and restart it");
-        }
-        return value.equals("true") || value.equals("false")
-                ? Optional.empty()
-                : Optional.of(key + "=" + value + ": allowed is true or false");
+    /** Returns the defaults of all nodes. */
+    public static Map<String, String> ofAll(MetadataImage image) {
+        return image.configs().getOrDefault(new ConfigResource.AllNodes(), Map.of());
     }
 
     /** Returns the settings of a node. */

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -75,6 +76,7 @@ public final class Caller implements AutoCloseable {
                 wire,
                 1,
                 "test",
+                ClientInformation.EMPTY,
                 asked.add(key),
                 listener,
                 new InetSocketAddress("127.0.0.1", 1),

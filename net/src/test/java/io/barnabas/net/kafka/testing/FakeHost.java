@@ -1,5 +1,6 @@
 package io.barnabas.net.kafka.testing;
 
+import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.LedPartition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
@@ -131,4 +132,7 @@ public final class FakeHost implements PartitionHost {
         replicas.values().forEach(FakeReplica::close);
         replicas.clear();
     }
+
+    @Override
+    public void configure(DynamicHostConfig changed) {}
 }

@@ -463,4 +463,9 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
             throw new UncheckedIOException(e);
         }
     }
+
+    @Override
+    public long followerEndOffset(int node) {
+        return -1;
+    }
 }

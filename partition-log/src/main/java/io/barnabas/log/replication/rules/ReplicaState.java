@@ -119,4 +119,15 @@ public record ReplicaState(
                         .max(Comparator.comparingLong(member -> leading.synced().getOrDefault(member, -1L)))
                 : Optional.empty();
     }
+
+    /** The offset up to which the voter on a node has reported its log as durable to this leader; else -1. */
+    public long syncedOn(int node) {
+        return role instanceof Leading leading
+                ? stored.members().current().stream()
+                        .filter(member -> member.node() == node)
+                        .mapToLong(member -> leading.synced().getOrDefault(member, -1L))
+                        .max()
+                        .orElse(-1)
+                : -1;
+    }
 }

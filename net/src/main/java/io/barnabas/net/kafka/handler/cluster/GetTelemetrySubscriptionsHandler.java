@@ -1,6 +1,7 @@
 package io.barnabas.net.kafka.handler.cluster;
 
 import io.barnabas.net.kafka.ApiHandler;
+import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.RequestContext;
 import io.barnabas.net.telemetry.ClientReports;
 import java.util.List;
@@ -14,20 +15,26 @@ import org.apache.kafka.common.message.GetTelemetrySubscriptionsResponseData;
 public final class GetTelemetrySubscriptionsHandler
         implements ApiHandler<GetTelemetrySubscriptionsRequestData, GetTelemetrySubscriptionsResponseData> {
 
-    /** The id of the subscription; it changes when other metrics are wanted. */
-    public static final int SUBSCRIPTION = ClientReports.WANTED.hashCode();
+    private final Broker broker;
+
+    public GetTelemetrySubscriptionsHandler(Broker broker) {
+        this.broker = broker;
+    }
 
     @Override
     public CompletionStage<GetTelemetrySubscriptionsResponseData> handle(
             RequestContext context, GetTelemetrySubscriptionsRequestData request) {
         boolean isNew = Uuid.ZERO_UUID.equals(request.clientInstanceId());
+        Uuid instance = isNew ? Uuid.randomUuid() : request.clientInstanceId();
+        MetricsSubscription subscription =
+                MetricsSubscription.of(broker.quorum().image(), context, instance);
         return CompletableFuture.completedFuture(new GetTelemetrySubscriptionsResponseData()
-                .setClientInstanceId(isNew ? Uuid.randomUuid() : request.clientInstanceId())
-                .setSubscriptionId(SUBSCRIPTION)
+                .setClientInstanceId(instance)
+                .setSubscriptionId(subscription.id())
                 .setAcceptedCompressionTypes(List.of())
-                .setPushIntervalMs(ClientReports.INTERVAL_MS)
+                .setPushIntervalMs(subscription.intervalMs())
                 .setTelemetryMaxBytes(ClientReports.MOST_BYTES)
                 .setDeltaTemporality(false)
-                .setRequestedMetrics(ClientReports.WANTED));
+                .setRequestedMetrics(subscription.metrics()));
     }
 }

@@ -15,9 +15,11 @@ import org.apache.kafka.shaded.com.google.protobuf.InvalidProtocolBufferExceptio
 /** PushTelemetry (KIP-714): receives the metrics that a client reports. */
 public final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData, PushTelemetryResponseData> {
 
+    private final Broker broker;
     private final ClientReports reports;
 
     public PushTelemetryHandler(Broker broker) {
+        this.broker = broker;
         this.reports = broker.reports();
     }
 
@@ -28,7 +30,16 @@ public final class PushTelemetryHandler implements ApiHandler<PushTelemetryReque
     }
 
     private Errors take(RequestContext context, PushTelemetryRequestData request) {
-        if (request.subscriptionId() != GetTelemetrySubscriptionsHandler.SUBSCRIPTION) {
+        if (request.terminating()) {
+            reports.forget(request.clientInstanceId());
+            // The client waits for this response before it closes, and a fetch may be waiting before it on the same
+            // connection.
+            context.departure().leaving();
+            return Errors.NONE;
+        }
+        MetricsSubscription subscription =
+                MetricsSubscription.of(broker.quorum().image(), context, request.clientInstanceId());
+        if (request.subscriptionId() != subscription.id()) {
             return Errors.UNKNOWN_SUBSCRIPTION_ID;
         }
         if (request.compressionType() != 0) {
@@ -37,20 +48,14 @@ public final class PushTelemetryHandler implements ApiHandler<PushTelemetryReque
         if (request.metrics().remaining() > ClientReports.MOST_BYTES) {
             return Errors.TELEMETRY_TOO_LARGE;
         }
-        if (request.terminating()) {
-            reports.forget(request.clientInstanceId());
-            // The client waits for this response before it closes, and a fetch may be waiting before it on the same
-            // connection.
-            context.departure().leaving();
-            return Errors.NONE;
-        }
         try {
             reports.take(
                     request.clientInstanceId(),
                     context.clientId(),
                     context.login().principal(),
                     context.remote().getAddress().getHostAddress(),
-                    Utils.toArray(request.metrics()));
+                    Utils.toArray(request.metrics()),
+                    subscription.intervalMs());
             return Errors.NONE;
         } catch (InvalidProtocolBufferException e) {
             return Errors.INVALID_RECORD;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData.AlterableConfig;
@@ -54,6 +55,10 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
     }
 
     private static ConfigChanges.Change replacement(AlterConfigsResource resource, Map<String, String> present) {
+        if (resource.resourceType() == ConfigResource.Type.BROKER_LOGGER.id()) {
+            return new ConfigChanges.Change.Flawed(
+                    Errors.INVALID_REQUEST, "log levels are changed by IncrementalAlterConfigs");
+        }
         Map<String, String> set = new HashMap<>();
         Set<String> seen = new HashSet<>();
         for (AlterableConfig config : resource.configs()) {

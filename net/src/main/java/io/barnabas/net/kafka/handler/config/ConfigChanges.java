@@ -3,11 +3,17 @@ package io.barnabas.net.kafka.handler.config;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupOverrides;
+import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.access.Access;
+import io.barnabas.net.config.ClientMetricsConfigs;
+import io.barnabas.net.config.DynamicKeys;
 import io.barnabas.net.config.GroupConfigs;
+import io.barnabas.net.config.NodeSettings;
+import io.barnabas.net.config.Setting;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.handler.Proposals;
@@ -15,14 +21,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies one request's changes to the overrides of topics, groups and nodes. AlterConfigs and IncrementalAlterConfigs share
+ * Applies one request's changes to the settings of topics, groups, nodes, loggers and client metrics. AlterConfigs and IncrementalAlterConfigs share
  * it.
  */
 final class ConfigChanges {
@@ -44,7 +51,15 @@ final class ConfigChanges {
     /** A requested change of a resource's overrides. */
     sealed interface Change {
         /** Sets some keys, and removes the overrides of others. */
-        record Alter(Map<String, String> set, List<String> unset) implements Change {}
+        record Alter(Map<String, String> set, List<String> unset) implements Change {
+
+            Map<String, String> appliedTo(Map<String, String> present) {
+                Map<String, String> after = new HashMap<>(present);
+                unset.forEach(after::remove);
+                after.putAll(set);
+                return after;
+            }
+        }
 
         /** The requested change is invalid. */
         record Flawed(Errors error, String message) implements Change {}
@@ -74,7 +89,7 @@ final class ConfigChanges {
         if (mentions.getOrDefault(type + ":" + name, 0) > 1) {
             return done(Errors.INVALID_REQUEST, "resource '" + name + "' appears twice in the request");
         }
-        return switch (ConfigResource.Type.forId(type)) {
+        return switch (Type.forId(type)) {
             case TOPIC ->
                 access.allowsTopic(Operation.ALTER_CONFIGS, name)
                         ? applyToTopic(name, validateOnly, change)
@@ -87,7 +102,15 @@ final class ConfigChanges {
                 access.allowsGroup(Operation.ALTER_CONFIGS, name)
                         ? applyToGroup(name, validateOnly, change)
                         : done(Errors.GROUP_AUTHORIZATION_FAILED, "you may not alter configs of group '" + name + "'");
-            default -> done(Errors.INVALID_REQUEST, "only topics, groups and brokers have configs here");
+            case BROKER_LOGGER ->
+                access.allowsCluster(Operation.ALTER_CONFIGS)
+                        ? applyToLoggers(name, validateOnly, change)
+                        : done(Errors.CLUSTER_AUTHORIZATION_FAILED, "you may not alter log levels of nodes");
+            case CLIENT_METRICS ->
+                access.allowsCluster(Operation.ALTER_CONFIGS)
+                        ? applyToSubscription(name, validateOnly, change)
+                        : done(Errors.CLUSTER_AUTHORIZATION_FAILED, "you may not subscribe to client metrics");
+            default -> done(Errors.INVALID_REQUEST, "resource type " + type + " is unknown");
         };
     }
 
@@ -114,34 +137,35 @@ final class ConfigChanges {
 
     private CompletableFuture<Result> applyToTopic(
             TopicInfo topic, boolean validateOnly, Function<Map<String, String>, Change> change) {
-        return switch (change.apply(topic.configs())) {
-            case Change.Flawed flawed -> done(flawed.error(), flawed.message());
-            case Change.Alter alter -> applyToTopic(topic, validateOnly, alter);
-        };
+        return wellFormed(
+                change.apply(topic.configs()),
+                alter -> TopicConfigs.flaw(
+                                alter.set(),
+                                alter.appliedTo(topic.configs()),
+                                broker.nodeSettings().inForce())
+                        .map(flaw -> done(Errors.INVALID_CONFIG, flaw))
+                        .orElseGet(() -> propose(
+                                new MetadataCommand.AlterConfigs(
+                                        new ConfigResource.Topic(topic.name()),
+                                        alter.set(),
+                                        known(alter.unset(), TopicConfigs.all())),
+                                validateOnly)));
     }
 
-    private CompletableFuture<Result> applyToTopic(TopicInfo topic, boolean validateOnly, Change.Alter alter) {
-        Optional<String> empty = alter.set().entrySet().stream()
-                .filter(config -> config.getValue() == null)
-                .map(Map.Entry::getKey)
-                .findFirst();
-        if (empty.isPresent()) {
-            return done(
-                    Errors.INVALID_REQUEST, "config '" + empty.get() + "' needs a value; delete it to get the default");
-        }
-        Map<String, String> kept = new HashMap<>(topic.configs());
-        alter.unset().forEach(kept::remove);
-        Optional<String> flaw =
-                TopicConfigs.flaw(alter.set(), kept, broker.settings().explicit());
-        if (flaw.isPresent()) {
-            return done(Errors.INVALID_CONFIG, flaw.get());
-        }
-        return propose(
-                new MetadataCommand.AlterConfigs(
-                        new io.barnabas.metadata.rules.image.ConfigResource.Topic(topic.name()),
-                        alter.set(),
-                        present(alter.unset(), topic.configs())),
-                validateOnly);
+    /** Refuses a change that is flawed or lacks a value, and goes on with any other. */
+    private static CompletableFuture<Result> wellFormed(
+            Change change, Function<Change.Alter, CompletableFuture<Result>> next) {
+        return switch (change) {
+            case Change.Flawed flawed -> done(flawed.error(), flawed.message());
+            case Change.Alter alter ->
+                alter.set().entrySet().stream()
+                        .filter(config -> config.getValue() == null)
+                        .findFirst()
+                        .map(empty -> done(
+                                Errors.INVALID_REQUEST,
+                                "config '" + empty.getKey() + "' needs a value; delete it to get the default"))
+                        .orElseGet(() -> next.apply(alter));
+        };
     }
 
     private CompletableFuture<Result> applyToGroup(
@@ -164,50 +188,90 @@ final class ConfigChanges {
         }
         return propose(
                 new MetadataCommand.AlterConfigs(
-                        new io.barnabas.metadata.rules.image.ConfigResource.Group(name),
-                        alter.set(),
-                        present(alter.unset(), GroupOverrides.of(broker.quorum().image(), name))),
+                        new ConfigResource.Group(name), alter.set(), known(alter.unset(), GroupConfigs.all())),
                 validateOnly);
     }
 
     /**
-     * Returns the keys that have an override to delete. Deleting a missing setting is no error, whatever its name:
+     * Returns the keys that may have an override to delete; this node may not have heard of it yet. Deleting a missing setting is no error, whatever its name:
      * MirrorMaker deletes all settings for which its source has the default, including ones that only older versions of
      * Kafka know.
      */
-    private static List<String> present(List<String> unset, Map<String, String> configs) {
+    private static List<String> known(List<String> unset, Map<String, Setting<?>> configs) {
         return unset.stream().filter(configs::containsKey).toList();
     }
 
+    /** Changes the settings of one node, or with an empty name the defaults of all. */
     private CompletableFuture<Result> applyToNode(
             String name, boolean validateOnly, Function<Map<String, String>, Change> change) {
         Optional<NodeInfo> node = node(name);
-        if (node.isEmpty()) {
-            return done(
-                    Errors.INVALID_REQUEST,
-                    name.isEmpty()
-                            ? "every setting is a node's own; name the node, as node:1"
-                            : "node " + name + " is not registered");
+        if (node.isEmpty() && !name.isEmpty()) {
+            return done(Errors.INVALID_REQUEST, "node " + name + " is not registered");
         }
-        Change made = change.apply(
-                NodeOverrides.of(broker.quorum().image(), node.get().id()));
-        if (made instanceof Change.Flawed flawed) {
-            return done(flawed.error(), flawed.message());
+        ConfigResource resource =
+                node.isPresent() ? new ConfigResource.Node(node.get().id()) : new ConfigResource.AllNodes();
+        Map<String, String> present = configsOf(resource);
+        NodeSettings here = broker.nodeSettings();
+        return wellFormed(change.apply(present), asked -> {
+            Map<String, String> set = new HashMap<>(asked.set());
+            set.entrySet().removeIf(config -> DynamicKeys.isReload(config.getKey(), config.getValue(), here.file()));
+            Map<String, String> after = asked.appliedTo(present);
+            Optional<String> flaw = DynamicKeys.flaw(
+                    set, new NodeSettings(after, node.isPresent() ? here.allNodes() : Map.of(), here.file()));
+            if (flaw.isPresent()) {
+                return done(Errors.INVALID_REQUEST, flaw.get());
+            }
+            if (node.isEmpty() && set.containsKey(NodeOverrides.DRAINED)) {
+                return done(
+                        Errors.INVALID_REQUEST, NodeOverrides.DRAINED + " is a node's own; name the node, as node:1");
+            }
+            // Earlier releases know this one setting, and compare its text.
+            DynamicKeys.DRAINED.find(set).ifPresent(drained -> set.put(NodeOverrides.DRAINED, drained.toString()));
+            MetadataCommand command =
+                    new MetadataCommand.AlterConfigs(resource, set, known(asked.unset(), DynamicKeys.all()));
+            return Set.of(NodeOverrides.DRAINED).containsAll(set.keySet())
+                    ? propose(command, validateOnly)
+                    : proposeAfterUpgrade(command, validateOnly);
+        });
+    }
+
+    private CompletableFuture<Result> applyToLoggers(
+            String name, boolean validateOnly, Function<Map<String, String>, Change> change) {
+        if (!name.equals(Integer.toString(broker.nodeId()))) {
+            return done(Errors.INVALID_REQUEST, DescribeConfigsHandler.otherBroker(broker, name));
         }
-        Change.Alter alter = (Change.Alter) made;
-        Optional<String> flaw = alter.set().entrySet().stream()
-                .flatMap(config -> NodeOverrides.flaw(config.getKey(), String.valueOf(config.getValue())).stream())
-                .findFirst();
-        if (flaw.isPresent()) {
-            return done(Errors.INVALID_REQUEST, flaw.get());
+        return wellFormed(
+                change.apply(Map.of()),
+                alter -> CompletableFuture.completedFuture(NodeLoggers.alter(alter, validateOnly)));
+    }
+
+    private CompletableFuture<Result> applyToSubscription(
+            String name, boolean validateOnly, Function<Map<String, String>, Change> change) {
+        if (name.isEmpty()) {
+            return done(Errors.INVALID_REQUEST, "a subscription to client metrics needs a name");
         }
-        return propose(
-                new MetadataCommand.AlterConfigs(
-                        new io.barnabas.metadata.rules.image.ConfigResource.Node(
-                                node.get().id()),
-                        alter.set(),
-                        alter.unset()),
-                validateOnly);
+        ConfigResource resource = new ConfigResource.ClientMetrics(name);
+        return wellFormed(
+                change.apply(configsOf(resource)),
+                alter -> ClientMetricsConfigs.flaw(alter.set())
+                        .map(flaw -> done(Errors.INVALID_CONFIG, flaw))
+                        .orElseGet(() -> proposeAfterUpgrade(
+                                new MetadataCommand.AlterConfigs(
+                                        resource, alter.set(), known(alter.unset(), ClientMetricsConfigs.all())),
+                                validateOnly)));
+    }
+
+    private Map<String, String> configsOf(ConfigResource resource) {
+        return broker.quorum().image().configs().getOrDefault(resource, Map.of());
+    }
+
+    /** Proposes a change that nodes of an earlier release would ignore, or could not read. */
+    private CompletableFuture<Result> proposeAfterUpgrade(MetadataCommand command, boolean validateOnly) {
+        return broker.quorum().image().has(FeatureLevels.Feature.DYNAMIC_SETTINGS)
+                ? propose(command, validateOnly)
+                : done(
+                        Errors.INVALID_REQUEST,
+                        "this setting can change once all nodes run this release: run 'barnabas upgrade finish'");
     }
 
     private Optional<NodeInfo> node(String name) {

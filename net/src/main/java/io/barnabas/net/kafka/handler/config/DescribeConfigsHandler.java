@@ -2,11 +2,14 @@ package io.barnabas.net.kafka.handler.config;
 
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupOverrides;
-import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.metadata.rules.image.ConfigResource.ClientMetrics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.access.Access;
+import io.barnabas.net.config.ClientMetricsConfigs;
+import io.barnabas.net.config.DynamicKeys;
 import io.barnabas.net.config.GroupConfigs;
 import io.barnabas.net.config.NodeKeys;
+import io.barnabas.net.config.NodeSettings;
 import io.barnabas.net.config.Setting;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.ApiHandler;
@@ -19,10 +22,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -35,7 +38,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 
-/** DescribeConfigs: returns settings of topics, groups and this node, each with its sources. */
+/** DescribeConfigs: returns settings of topics, groups, nodes, loggers and client metrics, each with its sources. */
 public final class DescribeConfigsHandler
         implements ApiHandler<DescribeConfigsRequestData, DescribeConfigsResponseData> {
 
@@ -96,9 +99,17 @@ public final class DescribeConfigsHandler
                 access.allowsGroup(Operation.DESCRIBE_CONFIGS, resource.resourceName())
                         ? describeGroup(request, resource, result)
                         : refused(result, Errors.GROUP_AUTHORIZATION_FAILED);
+            case BROKER_LOGGER ->
+                access.allowsCluster(Operation.DESCRIBE_CONFIGS)
+                        ? describeLoggers(resource, result)
+                        : refused(result, Errors.CLUSTER_AUTHORIZATION_FAILED);
+            case CLIENT_METRICS ->
+                access.allowsCluster(Operation.DESCRIBE_CONFIGS)
+                        ? describeSubscription(request, resource, result)
+                        : refused(result, Errors.CLUSTER_AUTHORIZATION_FAILED);
             default ->
                 result.setErrorCode(Errors.INVALID_REQUEST.code())
-                        .setErrorMessage("only topics, groups and brokers have configs here");
+                        .setErrorMessage("resource type " + resource.resourceType() + " is unknown");
         };
     }
 
@@ -131,34 +142,69 @@ public final class DescribeConfigsHandler
         return result;
     }
 
-    private DescribeConfigsResult describeNode(
+    private DescribeConfigsResult describeSubscription(
             DescribeConfigsRequestData request, DescribeConfigsResource resource, DescribeConfigsResult result) {
         if (resource.resourceName().isEmpty()) {
-            // The defaults of all brokers, of which there are none: every node has its own settings here.
-            return result;
+            return invalid(result, "a subscription to client metrics needs a name");
         }
-        if (!resource.resourceName().equals(Integer.toString(broker.nodeId()))) {
-            return result.setErrorCode(Errors.INVALID_REQUEST.code())
-                    .setErrorMessage("this is broker " + broker.nodeId() + "; ask broker '" + resource.resourceName()
-                            + "' itself");
-        }
-        describe(
-                request,
-                resource,
-                result,
-                new TreeMap<>(NodeKeys.all()),
-                ConfigSource.STATIC_BROKER_CONFIG,
-                broker.settings().explicit());
-        result.configs().forEach(config -> config.setReadOnly(true));
-        Map<String, String> overrides = NodeOverrides.of(broker.quorum().image(), broker.nodeId());
-        if (!overrides.isEmpty()) {
-            Map<String, Setting<?>> changeable = Map.of(NodeKeys.DRAINED.name(), NodeKeys.DRAINED);
-            describe(request, resource, result, changeable, ConfigSource.DYNAMIC_BROKER_CONFIG, overrides);
-        }
+        Map<String, String> own =
+                broker.quorum().image().configs().getOrDefault(new ClientMetrics(resource.resourceName()), Map.of());
+        describe(request, resource, result, ClientMetricsConfigs.all(), ConfigSource.CLIENT_METRICS_CONFIG, own);
         return result;
     }
 
-    /** Adds the settings that the request asks for. One that has neither a value nor a default is null. */
+    private DescribeConfigsResult describeLoggers(DescribeConfigsResource resource, DescribeConfigsResult result) {
+        if (!resource.resourceName().equals(Integer.toString(broker.nodeId()))) {
+            return invalid(result, otherBroker(broker, resource.resourceName()));
+        }
+        wanted(resource, NodeLoggers.levels())
+                .forEach((name, level) -> result.configs()
+                        .add(new DescribeConfigsResourceResult()
+                                .setName(name)
+                                .setValue(level)
+                                .setConfigSource(ConfigSource.DYNAMIC_BROKER_LOGGER_CONFIG.id())));
+        return result;
+    }
+
+    /** Returns all settings of this node, or with an empty name those that are set as defaults of all nodes. */
+    private DescribeConfigsResult describeNode(
+            DescribeConfigsRequestData request, DescribeConfigsResource resource, DescribeConfigsResult result) {
+        boolean isDefault = resource.resourceName().isEmpty();
+        if (!isDefault && !resource.resourceName().equals(Integer.toString(broker.nodeId()))) {
+            return invalid(result, otherBroker(broker, resource.resourceName()));
+        }
+        NodeSettings node = isDefault
+                ? new NodeSettings(Map.of(), broker.nodeSettings().allNodes(), Map.of())
+                : broker.nodeSettings();
+        Map<String, String> values = node.inForce();
+        Map<String, Setting<?>> settings = new TreeMap<>(DynamicKeys.all());
+        settings.keySet().retainAll(values.keySet());
+        if (!isDefault) {
+            settings.putAll(NodeKeys.all());
+        }
+        wanted(resource, settings).forEach((name, setting) -> {
+            List<Setting.Source> sources = setting.sources(node);
+            result.configs()
+                    .add(entry(
+                                    request,
+                                    setting,
+                                    isDefault ? sources.subList(0, 1) : sources,
+                                    () -> setting.text(values, Map.of()))
+                            .setReadOnly(!DynamicKeys.all().containsKey(name)));
+        });
+        return result;
+    }
+
+    /** Returns the error message for a request that is meant for another node. */
+    static String otherBroker(Broker broker, String name) {
+        return "this is broker " + broker.nodeId() + "; ask broker '" + name + "' itself";
+    }
+
+    private static DescribeConfigsResult invalid(DescribeConfigsResult result, String message) {
+        return result.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(message);
+    }
+
+    /** Adds the settings of a topic, a group or a subscription that the request asks for. */
     private void describe(
             DescribeConfigsRequestData request,
             DescribeConfigsResource resource,
@@ -166,28 +212,40 @@ public final class DescribeConfigsHandler
             Map<String, Setting<?>> settings,
             ConfigSource type,
             Map<String, String> own) {
-        Set<String> wanted =
-                resource.configurationKeys() == null ? settings.keySet() : new HashSet<>(resource.configurationKeys());
-        Map<String, String> node = broker.settings().explicit();
-        settings.forEach((name, setting) -> {
-            if (!wanted.contains(name)) {
-                return;
-            }
-            boolean secret = setting.type().kafkaType() == ConfigDef.Type.PASSWORD;
-            List<Setting.Source> sources = setting.sources(own, type, node);
+        NodeSettings node = broker.nodeSettings();
+        Map<String, String> defaults = node.inForce();
+        for (Setting<?> setting : wanted(resource, settings).values()) {
             result.configs()
-                    .add(new DescribeConfigsResourceResult()
-                            .setName(name)
-                            .setIsSensitive(secret)
-                            .setValue(secret || sources.isEmpty() ? null : setting.text(own, node))
-                            .setConfigSource((sources.isEmpty()
-                                            ? ConfigSource.DEFAULT_CONFIG
-                                            : sources.getFirst().type())
-                                    .id())
-                            .setConfigType(type(setting.type().kafkaType()).id())
-                            .setSynonyms(request.includeSynonyms() ? synonyms(sources, secret) : List.of())
-                            .setDocumentation(request.includeDocumentation() ? setting.description() : null));
-        });
+                    .add(entry(request, setting, setting.sources(own, type, node), () -> setting.text(own, defaults)));
+        }
+    }
+
+    private static <T> Map<String, T> wanted(DescribeConfigsResource resource, Map<String, T> all) {
+        Map<String, T> wanted = new LinkedHashMap<>(all);
+        if (resource.configurationKeys() != null) {
+            wanted.keySet().retainAll(new HashSet<>(resource.configurationKeys()));
+        }
+        return wanted;
+    }
+
+    /** Describes one setting. Its value is null when it is secret, or has no source. */
+    private static DescribeConfigsResourceResult entry(
+            DescribeConfigsRequestData request,
+            Setting<?> setting,
+            List<Setting.Source> sources,
+            Supplier<String> value) {
+        boolean secret = setting.type().kafkaType() == ConfigDef.Type.PASSWORD;
+        return new DescribeConfigsResourceResult()
+                .setName(setting.name())
+                .setIsSensitive(secret)
+                .setValue(secret || sources.isEmpty() ? null : value.get())
+                .setConfigSource((sources.isEmpty()
+                                ? ConfigSource.DEFAULT_CONFIG
+                                : sources.getFirst().type())
+                        .id())
+                .setConfigType(type(setting.type().kafkaType()).id())
+                .setSynonyms(request.includeSynonyms() ? synonyms(sources, secret) : List.of())
+                .setDocumentation(request.includeDocumentation() ? setting.description() : null);
     }
 
     private static List<DescribeConfigsSynonym> synonyms(List<Setting.Source> sources, boolean secret) {

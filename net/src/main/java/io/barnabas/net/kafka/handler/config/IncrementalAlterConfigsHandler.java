@@ -1,10 +1,13 @@
 package io.barnabas.net.kafka.handler.config;
 
+import io.barnabas.net.config.ClientMetricsConfigs;
+import io.barnabas.net.config.DynamicKeys;
+import io.barnabas.net.config.GroupConfigs;
+import io.barnabas.net.config.NodeSettings;
 import io.barnabas.net.config.Setting;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
-import io.barnabas.net.kafka.BrokerSettings;
 import io.barnabas.net.kafka.RequestContext;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
@@ -29,11 +33,9 @@ public final class IncrementalAlterConfigsHandler
         implements ApiHandler<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData> {
 
     private final Broker broker;
-    private final BrokerSettings settings;
 
     public IncrementalAlterConfigsHandler(Broker broker) {
         this.broker = broker;
-        this.settings = broker.settings();
     }
 
     @Override
@@ -77,22 +79,44 @@ public final class IncrementalAlterConfigsHandler
                 case SET -> set.put(name, config.value());
                 case DELETE -> unset.add(name);
                 case APPEND, SUBTRACT -> {
-                    Setting<?> setting = TopicConfigs.all().get(name);
-                    if (setting == null) {
+                    Type type = Type.forId(resource.resourceType());
+                    if (type == Type.BROKER_LOGGER) {
+                        return flawed(Errors.INVALID_REQUEST, operation + " needs a list, and a log level is none");
+                    }
+                    Setting<?> setting = settingsOf(type).get(name);
+                    if (setting == null && type == Type.TOPIC) {
                         return flawed(Errors.INVALID_CONFIG, TopicConfigs.unknown(name));
                     }
-                    if (setting.type().kafkaType() != ConfigDef.Type.LIST) {
+                    if (setting == null || setting.type().kafkaType() != ConfigDef.Type.LIST) {
                         return flawed(
                                 Errors.INVALID_CONFIG, operation + " needs a list, and config '" + name + "' is none");
                     }
                     if (config.value() == null) {
                         return flawed(Errors.INVALID_REQUEST, operation + " to config '" + name + "' needs a value");
                     }
-                    set.put(name, edited(setting.text(present, settings.explicit()), operation, config.value()));
+                    set.put(name, edited(valueOf(setting, resource, present), operation, config.value()));
                 }
             }
         }
         return new ConfigChanges.Change.Alter(set, unset);
+    }
+
+    private static Map<String, Setting<?>> settingsOf(Type type) {
+        return switch (type) {
+            case TOPIC -> TopicConfigs.all();
+            case GROUP -> GroupConfigs.all();
+            case BROKER -> DynamicKeys.all();
+            case CLIENT_METRICS -> ClientMetricsConfigs.all();
+            default -> Map.of();
+        };
+    }
+
+    /** Returns the value that holds for a resource, also if it is inherited. */
+    private String valueOf(Setting<?> setting, AlterConfigsResource resource, Map<String, String> present) {
+        NodeSettings node = broker.nodeSettings();
+        return resource.resourceType() == Type.BROKER.id()
+                ? setting.text(new NodeSettings(present, node.allNodes(), node.file()).inForce(), Map.of())
+                : setting.text(present, node.inForce());
     }
 
     private static String edited(String present, OpType operation, String value) {

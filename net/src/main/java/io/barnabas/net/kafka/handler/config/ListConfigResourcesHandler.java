@@ -1,5 +1,6 @@
 package io.barnabas.net.kafka.handler.config;
 
+import io.barnabas.metadata.rules.image.ConfigResource.ClientMetrics;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
@@ -15,8 +16,7 @@ import org.apache.kafka.common.message.ListConfigResourcesResponseData.ConfigRes
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * ListConfigResources: returns the resources that have settings (KIP-1142). Version 0 asks for client metrics alone, of
- * which there are none.
+ * ListConfigResources: returns the resources that have settings (KIP-1142). Version 0 asks for client metrics alone.
  */
 public final class ListConfigResourcesHandler
         implements ApiHandler<ListConfigResourcesRequestData, ListConfigResourcesResponseData> {
@@ -34,10 +34,7 @@ public final class ListConfigResourcesHandler
     public CompletionStage<ListConfigResourcesResponseData> handle(
             RequestContext context, ListConfigResourcesRequestData request) {
         ListConfigResourcesResponseData response = new ListConfigResourcesResponseData();
-        if (context.apiVersion() == 0) {
-            return CompletableFuture.completedFuture(response);
-        }
-        Set<Type> wanted = new HashSet<>();
+        Set<Type> wanted = new HashSet<>(context.apiVersion() == 0 ? Set.of(Type.CLIENT_METRICS) : Set.of());
         request.resourceTypes().forEach(type -> wanted.add(Type.forId(type)));
         if (!KNOWN.containsAll(wanted)) {
             return CompletableFuture.completedFuture(response.setErrorCode(Errors.UNSUPPORTED_VERSION.code()));
@@ -49,6 +46,16 @@ public final class ListConfigResourcesHandler
         }
         if (all || wanted.contains(Type.BROKER)) {
             image.nodes().keySet().forEach(id -> add(response, Type.BROKER, Integer.toString(id)));
+        }
+        if (all || wanted.contains(Type.BROKER_LOGGER)) {
+            image.nodes().keySet().forEach(id -> add(response, Type.BROKER_LOGGER, Integer.toString(id)));
+        }
+        if (all || wanted.contains(Type.CLIENT_METRICS)) {
+            image.configs().keySet().forEach(resource -> {
+                if (resource instanceof ClientMetrics(String name)) {
+                    add(response, Type.CLIENT_METRICS, name);
+                }
+            });
         }
         if (all || wanted.contains(Type.GROUP)) {
             image.configs().keySet().forEach(resource -> {

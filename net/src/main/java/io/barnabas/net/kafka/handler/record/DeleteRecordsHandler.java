@@ -98,7 +98,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
 
     /** Whether the topic deletes old records. A log that is only compacted keeps the newest record of each key for good. */
     private boolean keepsByAge(TopicInfo topic) {
-        return TopicConfigs.resolve(topic.configs(), broker.settings().explicit())
+        return TopicConfigs.resolve(topic.configs(), broker.nodeSettings().inForce())
                 .retention()
                 .enabled();
     }

@@ -53,6 +53,7 @@ final class PendingFetch {
 
     private final Broker broker;
     private final Partitions partitions;
+    private final ReplicaSelector selector;
     private final RequestContext context;
     private final FetchRequestData request;
     private final IsolationLevel isolation;
@@ -80,6 +81,7 @@ final class PendingFetch {
             boolean incremental) {
         this.broker = broker;
         this.partitions = new Partitions(broker);
+        this.selector = ReplicaSelector.of(broker, request);
         this.context = context;
         this.request = request;
         this.isolation = IsolationLevel.forId(request.isolationLevel());
@@ -197,9 +199,23 @@ final class PendingFetch {
     private Found look(FetchSession.Key key, FetchSession.Wanted want, int room, boolean first) {
         return switch (partitions.leader(
                 context.access(), Operation.READ, key.topicId(), key.topic(), key.partition(), want.leaderEpoch())) {
-            case Partitions.Lookup.Not not -> failed(key, not.error(), not.leader());
-            case Partitions.Lookup.Led led -> read(key, want, led, room, first);
+            case Partitions.Lookup.Not not ->
+                partitions
+                        .topic(key.topicId(), key.topic())
+                        .filter(topic -> not.error() == Errors.NOT_LEADER_OR_FOLLOWER)
+                        .flatMap(topic -> selector.servingFollower(topic, key.partition()))
+                        .map(follower -> read(key, want, follower, room, first))
+                        .orElseGet(() -> failed(key, not.error(), not.leader()));
+            case Partitions.Lookup.Led led ->
+                selector.preferredReadReplica(led.topic(), led.replica(), want.offset())
+                        .map(node -> redirected(key, led.replica().offsets(), node))
+                        .orElseGet(() -> read(key, want, led.replica(), room, first));
         };
+    }
+
+    /** Sends the client to another replica. Like an error, that is answered at once and is always news. */
+    private Found redirected(FetchSession.Key key, Offsets offsets, int node) {
+        return new Found(bounds(bare(key), offsets).setPreferredReadReplica(node), true, 0, Optional.empty());
     }
 
     private Found failed(FetchSession.Key key, Errors error, Leadership leader) {
@@ -224,8 +240,7 @@ final class PendingFetch {
     }
 
     private Found read(
-            FetchSession.Key key, FetchSession.Wanted want, Partitions.Lookup.Led led, int room, boolean first) {
-        PartitionReplica replica = led.replica();
+            FetchSession.Key key, FetchSession.Wanted want, PartitionReplica replica, int room, boolean first) {
         if (want.lastFetchedEpoch() >= 0) {
             EpochEnd end = replica.endOf(want.lastFetchedEpoch());
             if (end.leaderEpoch() < 0) {
@@ -244,10 +259,8 @@ final class PendingFetch {
             case ReadOutcome.OutOfRange out
             when isUncommitted(want.offset(), out.offsets()) ->
                 new Found(bounds(bare(key), out.offsets()), false, 0, Optional.of(new Watched(replica, want.offset())));
-            case ReadOutcome.OutOfRange out ->
-                failed(key, Errors.OFFSET_OUT_OF_RANGE, led.replica().leadership());
-            case ReadOutcome.Unavailable gone ->
-                failed(key, Errors.KAFKA_STORAGE_ERROR, led.replica().leadership());
+            case ReadOutcome.OutOfRange out -> failed(key, Errors.OFFSET_OUT_OF_RANGE, replica.leadership());
+            case ReadOutcome.Unavailable gone -> failed(key, Errors.KAFKA_STORAGE_ERROR, replica.leadership());
             case ReadOutcome.Records records -> {
                 PartitionData data =
                         bounds(bare(key), records.offsets()).setRecords(new SliceRecords(records.records()));

@@ -89,7 +89,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             CreatableTopicResult result) {
         Map<String, String> configs = new HashMap<>();
         topic.configs().forEach(config -> configs.put(config.name(), config.value()));
-        Optional<String> flaw = TopicConfigs.flaw(configs, broker.settings().explicit());
+        Optional<String> flaw = TopicConfigs.flaw(configs, broker.nodeSettings().inForce());
         if (flaw.isPresent()) {
             return fail(result, Errors.INVALID_CONFIG, flaw.get());
         }
@@ -175,15 +175,16 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         result.setNumPartitions(topic.partitions().size()).setReplicationFactor((short)
                 topic.partitions().getFirst().replicas().size());
         List<CreatableTopicConfigs> configs = new ArrayList<>();
-        Map<String, String> node = broker.settings().explicit();
+        Map<String, String> node = broker.nodeSettings().inForce();
         TopicConfigs.all()
                 .forEach((name, setting) -> configs.add(new CreatableTopicConfigs()
                         .setName(name)
                         .setValue(setting.text(topic.configs(), node))
-                        .setConfigSource(setting.sources(topic.configs(), ConfigSource.TOPIC_CONFIG, node)
-                                .getFirst()
-                                .type()
-                                .id())));
+                        .setConfigSource(
+                                setting.sources(topic.configs(), ConfigSource.TOPIC_CONFIG, broker.nodeSettings())
+                                        .getFirst()
+                                        .type()
+                                        .id())));
         result.setConfigs(configs);
     }
 }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.handler.Caller;
 import io.barnabas.net.kafka.handler.ControlledCluster;
+import io.barnabas.net.kafka.handler.cluster.GetTelemetrySubscriptionsHandler;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -21,6 +23,7 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfig
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsSynonym;
+import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
@@ -36,8 +39,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** DescribeConfigs, AlterConfigs, IncrementalAlterConfigs and ListConfigResources. */
 class ConfigHandlersTest {
@@ -106,12 +111,13 @@ class ConfigHandlersTest {
                 .extracting(DescribeConfigsResourceResult::name)
                 .containsExactlyInAnyOrderElementsOf(NodeKeys.all().keySet());
         assertThat(result.configs())
-                .allMatch(DescribeConfigsResourceResult::readOnly)
                 .allSatisfy(config -> assertThat(config.documentation()).isNotBlank());
         assertThat(config(result, "num.partitions").value()).isEqualTo("1");
         assertThat(config(result, "num.partitions").configSource()).isEqualTo(ConfigSource.DEFAULT_CONFIG.id());
         assertThat(config(result, "log.segment.bytes").configSource())
                 .isEqualTo(ConfigSource.STATIC_BROKER_CONFIG.id());
+        assertThat(config(result, "num.partitions").readOnly()).isTrue();
+        assertThat(config(result, "log.segment.bytes").readOnly()).isFalse();
         assertThat(config(result, "broker.rack").value()).isNull();
         assertThat(config(result, "auto.create.topics.enable").configType()).isEqualTo(ConfigType.BOOLEAN.id());
     }
@@ -132,7 +138,7 @@ class ConfigHandlersTest {
                 .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
         assertThat(describe(NEWEST_DESCRIBE, Type.BROKER, "2", null).errorMessage())
                 .contains("ask broker '2'");
-        assertThat(describe(NEWEST_DESCRIBE, Type.CLIENT_METRICS, "g", null).errorCode())
+        assertThat(describe(NEWEST_DESCRIBE, Type.CLIENT_METRICS, "", null).errorCode())
                 .isEqualTo(Errors.INVALID_REQUEST.code());
         assertThat(describe(NEWEST_DESCRIBE, Type.BROKER, "", null).errorCode()).isEqualTo(Errors.NONE.code());
     }
@@ -232,13 +238,90 @@ class ConfigHandlersTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = Type.class,
-            names = {"BROKER", "BROKER_LOGGER", "CLIENT_METRICS"})
-    void refusesToAlterWhatHasNoConfigs(Type type) throws Exception {
-        AlterConfigsResourceResponse result = alter(1, type, "1", false, set("num.partitions", "3"));
-        assertThat(result.errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
-        assertThat(result.errorMessage()).contains(type == Type.BROKER ? "node.properties" : "topics");
+    @CsvSource({
+        "BROKER, 1, num.partitions, 3, INVALID_REQUEST, node.properties",
+        "BROKER, '', log.retention.hours, 3, INVALID_REQUEST, set log.retention.ms",
+        "BROKER, '', retention.ms, 3, INVALID_REQUEST, did you mean log.retention.ms",
+        "BROKER, '', message.max.bytes, 99999999, INVALID_REQUEST, buffers",
+        "BROKER, '', node.drained, true, INVALID_REQUEST, name the node",
+        "BROKER, 1, max.connections, many, INVALID_REQUEST, whole number",
+        "BROKER, 1, listener.name.a.ssl.keystore.location, other.pem, INVALID_REQUEST, node.properties",
+        "BROKER, 9, max.connections, 5, INVALID_REQUEST, not registered",
+        "BROKER, 1, max.connections, 5, INVALID_REQUEST, upgrade finish",
+        "BROKER_LOGGER, 1, kafka.server, INFO, INVALID_CONFIG, does not exist",
+        "BROKER_LOGGER, 1, root, LOUD, INVALID_CONFIG, DEBUG",
+        "BROKER_LOGGER, 2, root, INFO, INVALID_REQUEST, ask broker",
+        "CLIENT_METRICS, m, match, colour=red, INVALID_CONFIG, client_id",
+        "CLIENT_METRICS, m, match, client_id=(, INVALID_CONFIG, EXPRESSION",
+        "CLIENT_METRICS, m, match, client_id=((a{999}){999}){999}, INVALID_CONFIG, EXPRESSION",
+        "CLIENT_METRICS, m, metrics, *, INVALID_REQUEST, upgrade finish"
+    })
+    void refusalsNameTheirCause(Type type, String name, String key, String value, Errors error, String cause)
+            throws Exception {
+        AlterConfigsResourceResponse result = alter(1, type, name, false, set(key, value));
+        assertThat(result.errorMessage()).contains(cause);
+        assertThat(result.errorCode()).isEqualTo(error.code());
+        assertThat(cluster.image().configs()).isEmpty();
+    }
+
+    @Test
+    void dynamicSettingsAreSourcesOfNodesAndTopics() throws Exception {
+        cluster.quorum().apply(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.NEWEST));
+        alter(
+                1,
+                Type.BROKER,
+                "",
+                false,
+                set("log.segment.bytes", "3000000"),
+                op("log.cleanup.policy", OpType.APPEND, "compact"));
+        alter(1, Type.BROKER, "1", false, set("log.segment.bytes", "4000000"));
+
+        assertThat(List.of(
+                        config(describe(NEWEST_DESCRIBE, Type.BROKER, "1", null), "log.segment.bytes"),
+                        config(describe(NEWEST_DESCRIBE, Type.TOPIC, "orders", null), "segment.bytes")))
+                .allMatch(config -> config.value().equals("4000000"))
+                .allSatisfy(config -> assertThat(config.synonyms())
+                        .extracting(DescribeConfigsSynonym::value, DescribeConfigsSynonym::source)
+                        .containsExactly(
+                                tuple("4000000", ConfigSource.DYNAMIC_BROKER_CONFIG.id()),
+                                tuple("3000000", ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG.id()),
+                                tuple("2097152", ConfigSource.STATIC_BROKER_CONFIG.id()),
+                                tuple("1073741824", ConfigSource.DEFAULT_CONFIG.id())));
+        assertThat(describe(NEWEST_DESCRIBE, Type.BROKER, "", null).configs())
+                .extracting(config -> config.name() + "=" + config.value())
+                .containsExactly("log.cleanup.policy=delete,compact", "log.segment.bytes=3000000");
+    }
+
+    @Test
+    void aLogLevelIsSetAndGivenBack() throws Exception {
+        Logger logger = LoggerFactory.getLogger(ConfigHandlersTest.class);
+        alter(1, Type.BROKER_LOGGER, "1", true, set(logger.getName(), "trace"));
+        assertThat(logger.isTraceEnabled()).isFalse();
+
+        alter(1, Type.BROKER_LOGGER, "1", false, set(logger.getName(), "trace"));
+        assertThat(logger.isTraceEnabled()).isTrue();
+        assertThat(config(describe(NEWEST_DESCRIBE, Type.BROKER_LOGGER, "1", null), logger.getName())
+                        .value())
+                .isEqualTo("TRACE");
+
+        alter(1, Type.BROKER_LOGGER, "1", false, op(logger.getName(), OpType.DELETE, null));
+        assertThat(logger.isTraceEnabled()).isFalse();
+    }
+
+    @Test
+    void aClientIsAskedForTheMetricsOfItsSubscriptionsAlone() throws Exception {
+        cluster.quorum().apply(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.NEWEST));
+        alter(1, Type.CLIENT_METRICS, "others", false, set("metrics", "*"), set("match", "client_id=tes"));
+        GetTelemetrySubscriptionsHandler handler = new GetTelemetrySubscriptionsHandler(cluster);
+        var none = caller.call(handler, 0, new GetTelemetrySubscriptionsRequestData());
+        assertThat(none.requestedMetrics()).isEmpty();
+
+        alter(1, Type.CLIENT_METRICS, "all", false, set("metrics", "b"), set("interval.ms", "500"));
+        alter(1, Type.CLIENT_METRICS, "own", false, set("metrics", "a,b"), set("match", "client_id=te.*"));
+        var both = caller.call(handler, 0, new GetTelemetrySubscriptionsRequestData());
+        assertThat(both.requestedMetrics()).containsExactly("a", "b");
+        assertThat(both.pushIntervalMs()).isEqualTo(500);
+        assertThat(both.subscriptionId()).isNotEqualTo(none.subscriptionId());
     }
 
     @Test
@@ -336,7 +419,11 @@ class ConfigHandlersTest {
         assertThat(caller.call(handler, 1, new ListConfigResourcesRequestData()).configResources())
                 .extracting(ConfigResource::resourceType, ConfigResource::resourceName)
                 .containsExactly(
-                        tuple(Type.TOPIC.id(), "orders"), tuple(Type.BROKER.id(), "1"), tuple(Type.BROKER.id(), "2"));
+                        tuple(Type.TOPIC.id(), "orders"),
+                        tuple(Type.BROKER.id(), "1"),
+                        tuple(Type.BROKER.id(), "2"),
+                        tuple(Type.BROKER_LOGGER.id(), "1"),
+                        tuple(Type.BROKER_LOGGER.id(), "2"));
         assertThat(listed(handler, Type.BROKER).configResources()).hasSize(2);
         assertThat(listed(handler, Type.GROUP).configResources()).isEmpty();
         assertThat(listed(handler, Type.UNKNOWN).errorCode()).isEqualTo(Errors.UNSUPPORTED_VERSION.code());

@@ -3,7 +3,6 @@ package io.barnabas.net.kafka.handler.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.kafka.handler.cluster.GetTelemetrySubscriptionsHandler;
 import io.barnabas.net.kafka.testing.Requests;
 import io.barnabas.net.kafka.testing.ServedBrokerTest;
 import org.apache.kafka.common.Uuid;
@@ -31,7 +30,6 @@ class DepartingClientTest extends ServedBrokerTest {
                 0,
                 new PushTelemetryRequestData()
                         .setClientInstanceId(Uuid.randomUuid())
-                        .setSubscriptionId(GetTelemetrySubscriptionsHandler.SUBSCRIPTION)
                         .setTerminating(true));
 
         FetchResponseData answer = client.receive(ApiKeys.FETCH, 12, fetch, FetchResponseData.class);

@@ -1,0 +1,73 @@
+package io.barnabas.net.config;
+
+import static io.barnabas.net.config.ValueType.integer;
+import static io.barnabas.net.config.ValueType.items;
+
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import io.barnabas.metadata.rules.regex.BoundedRegex;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The settings of a subscription to client metrics (KIP-714). */
+public final class ClientMetricsConfigs {
+
+    private static final List<String> SELECTORS = List.of(
+            "client_id",
+            "client_instance_id",
+            "client_software_name",
+            "client_software_version",
+            "client_source_address",
+            "client_source_port");
+    private static final SettingTable SUBSCRIPTION = new SettingTable("client metrics", "");
+
+    public static final Setting<List<String>> METRICS = SUBSCRIPTION.add(
+            "metrics", items("*, or beginnings of names with commas between", names -> !names.contains("")), "", """
+            Metrics that clients report, such as org.apache.kafka.consumer for all of consumers.""");
+    public static final Setting<Integer> INTERVAL_MS =
+            SUBSCRIPTION.add("interval.ms", integer(100, 3_600_000), 300_000, """
+            Interval of the reports. Of several subscriptions of a client the shortest holds.""");
+    private static final Setting<List<String>> MATCH = SUBSCRIPTION.add(
+            "match",
+            items(
+                    "NAME=EXPRESSION with commas between, where NAME is one of " + String.join(", ", SELECTORS),
+                    items -> items.stream().allMatch(ClientMetricsConfigs::isSelector)),
+            "",
+            """
+            Clients that are subscribed: those that match all of the regular expressions (RE2). None: all clients.""");
+
+    private ClientMetricsConfigs() {}
+
+    /** All these settings by name. */
+    public static Map<String, Setting<?>> all() {
+        return SUBSCRIPTION.settings();
+    }
+
+    /** Returns why a subscription cannot have these settings; empty when it can. */
+    public static Optional<String> flaw(Map<String, String> changed) {
+        return SUBSCRIPTION.flaw(
+                changed,
+                name -> "unknown client metrics config '" + name + "'; there are " + String.join(", ", all().keySet()));
+    }
+
+    /** Whether a subscription applies to a client, which is given by its values for the names in {@code match}. */
+    public static boolean matches(Map<String, String> subscription, Map<String, String> client) {
+        return MATCH.in(subscription).stream()
+                .map(item -> item.split("=", 2))
+                .allMatch(pair -> Pattern.matches(pair[1].strip(), client.getOrDefault(pair[0].strip(), "")));
+    }
+
+    private static boolean isSelector(String item) {
+        String[] pair = item.split("=", 2);
+        if (pair.length != 2 || !SELECTORS.contains(pair[0].strip())) {
+            return false;
+        }
+        try {
+            BoundedRegex.compile(pair[1].strip());
+            return true;
+        } catch (PatternSyntaxException e) {
+            return false;
+        }
+    }
+}

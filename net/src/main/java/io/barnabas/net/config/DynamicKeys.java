@@ -1,0 +1,122 @@
+package io.barnabas.net.config;
+
+import static io.barnabas.net.config.ValueType.bool;
+import static io.barnabas.net.config.ValueType.integer;
+import static io.barnabas.net.config.ValueType.longInteger;
+
+import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.net.text.Spelling;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The settings of nodes that can change while they run, for one node or for all. The metadata keeps their values. */
+public final class DynamicKeys {
+
+    private static final Pattern COARSE_TIME = Pattern.compile("^(log\\.(?:roll|retention))\\.(?:hours|minutes)$");
+    private static final Pattern LISTENER_PREFIX = Pattern.compile("^listener\\.name\\.[^.]+\\.");
+
+    /** The settings that do not stand in {@code node.properties}. */
+    static final SettingTable ONLY_DYNAMIC = new SettingTable("node", "");
+
+    public static final Setting<Boolean> DRAINED = ONLY_DYNAMIC.add(NodeOverrides.DRAINED, bool(), false, """
+            Whether the node leads no partition while another replica can; 'barnabas node drain' sets it.""");
+    public static final Setting<Long> LEADER_THROTTLED_RATE =
+            ONLY_DYNAMIC.add("leader.replication.throttled.rate", longInteger(0), Long.MAX_VALUE, """
+            Bytes a second that the node sends to replicas outside the ISR, of all partitions that
+            leader.replication.throttled.replicas names.""");
+    public static final Setting<Long> FOLLOWER_THROTTLED_RATE =
+            ONLY_DYNAMIC.add("follower.replication.throttled.rate", longInteger(0), Long.MAX_VALUE, """
+            Bytes a second that the node receives for its replicas outside the ISR, of all partitions that
+            follower.replication.throttled.replicas names. Their leaders get equal parts.""");
+
+    static {
+        String threads = TopicConfigs.NO_EFFECT + "a node chooses these threads itself.";
+        ONLY_DYNAMIC.add("background.threads", integer(1), 10, threads);
+        ONLY_DYNAMIC.add("log.cleaner.threads", integer(1), 1, threads);
+        ONLY_DYNAMIC.add("num.io.threads", integer(1), 8, threads);
+        ONLY_DYNAMIC.add("num.recovery.threads.per.data.dir", integer(1), 2, threads);
+        ONLY_DYNAMIC.add("num.replica.fetchers", integer(1), 1, threads);
+        likeTopic("log.flush.interval.messages", "flush.messages");
+        likeTopic("log.index.size.max.bytes", "segment.index.bytes");
+        likeTopic("log.preallocate", "preallocate");
+        likeTopic("log.roll.jitter.ms", "segment.jitter.ms");
+        likeTopic("log.segment.delete.delay.ms", "file.delete.delay.ms");
+        likeTopic("unclean.leader.election.enable", "unclean.leader.election.enable");
+    }
+
+    private static final SettingTable ALL = table();
+
+    private DynamicKeys() {}
+
+    /** Adds Kafka's default for a setting of topics that has no effect here. */
+    private static void likeTopic(String name, String topicName) {
+        Setting<?> topic =
+                Optional.ofNullable(TopicConfigs.all().get(topicName)).orElseThrow();
+        ONLY_DYNAMIC.add(name, topic.type(), topic.example(), topic.description());
+    }
+
+    private static SettingTable table() {
+        Map<String, Setting<?>> all = new HashMap<>(TopicConfigs.DEFAULTS.settings());
+        // A time in milliseconds in node.properties would override these.
+        all.keySet().removeIf(COARSE_TIME.asPredicate());
+        all.putAll(ONLY_DYNAMIC.settings());
+        Stream.of(
+                        NodeKeys.MAX_CONNECTIONS,
+                        NodeKeys.MOVE_BYTES_PER_SECOND,
+                        NodeKeys.REPLICA_CATCHUP_BYTES_PER_SECOND,
+                        NodeKeys.PRODUCER_ID_EXPIRATION_MS,
+                        NodeKeys.LOG_CLEANER_BACKOFF_MS,
+                        NodeKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE,
+                        NodeKeys.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND)
+                .forEach(setting -> all.put(setting.name(), setting));
+        return new SettingTable("node", "", all);
+    }
+
+    /** All these settings by name. */
+    public static Map<String, Setting<?>> all() {
+        return ALL.settings();
+    }
+
+    /**
+     * Returns why a node cannot take changed settings; empty when it can.
+     *
+     * @param after the node's settings with the change
+     */
+    public static Optional<String> flaw(Map<String, String> changed, NodeSettings after) {
+        return ALL.flaw(changed, DynamicKeys::notDynamic)
+                .or(() -> TopicConfigs.tooLarge(TopicConfigs.MESSAGE_MAX_BYTES, changed, after.file()))
+                .or(() -> TopicConfigs.flaw(Map.of(), after.inForce()));
+    }
+
+    /**
+     * Whether a change names the key store or trust store that is in use. That tells Kafka to read the file again, which a
+     * node does by itself.
+     */
+    public static boolean isReload(String name, String value, Map<String, String> file) {
+        String plain = LISTENER_PREFIX.matcher(name).replaceFirst("");
+        return List.of(SecurityKeys.KEY_STORE.name(), SecurityKeys.TRUST_STORE.name())
+                        .contains(plain)
+                && value.equals(file.get(plain));
+    }
+
+    private static String notDynamic(String name) {
+        if (COARSE_TIME.matcher(name).matches()) {
+            return "setting '" + name + "' is read when a node starts; while it runs, set "
+                    + COARSE_TIME.matcher(name).replaceFirst("$1.ms");
+        }
+        String plain = LISTENER_PREFIX.matcher(name).replaceFirst("");
+        if (NodeKeys.all().containsKey(plain) && !all().containsKey(plain)) {
+            return "setting '" + plain
+                    + "' of a node is read when it starts: change its node.properties and restart it";
+        }
+        String meant = Optional.ofNullable(TopicConfigs.all().get(name))
+                .flatMap(topic -> topic.nodeSettings().stream().findFirst())
+                .map(Setting::name)
+                .orElseGet(() -> Spelling.closest(plain, List.copyOf(all().keySet())));
+        return "unknown node config '" + name + "'; did you mean " + meant + "?";
+    }
+}

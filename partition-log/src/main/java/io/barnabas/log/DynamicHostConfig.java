@@ -1,0 +1,19 @@
+package io.barnabas.log;
+
+import io.barnabas.log.rules.ThrottledReplicas;
+
+/**
+ * The settings of all replicas of a node that can change while they run.
+ *
+ * @param producerIdleMs {@code producer.id.expiration.ms}
+ * @param catchUpBytesPerSecond {@code replica.catchup.bytes.per.second}, 0 for no limit
+ * @param moveBytesPerSecond {@code replica.alter.log.dirs.io.max.bytes.per.second}
+ * @param cleaner how logs are compacted; whether they are is decided at the start
+ * @param throttled the throttles of reassignments
+ */
+public record DynamicHostConfig(
+        long producerIdleMs,
+        long catchUpBytesPerSecond,
+        long moveBytesPerSecond,
+        CleanerConfig cleaner,
+        ThrottledReplicas throttled) {}
