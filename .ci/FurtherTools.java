@@ -11,6 +11,7 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.tools.ClientMetricsCommand;
 import org.apache.kafka.tools.ConfigCommand;
 import org.apache.kafka.tools.ConnectInternalTopics;
 import org.apache.kafka.tools.ConsumerPerformance;
@@ -20,6 +21,7 @@ import org.apache.kafka.tools.FeatureCommand;
 import org.apache.kafka.tools.GetOffsetShell;
 import org.apache.kafka.tools.GroupsCommand;
 import org.apache.kafka.tools.ProducerPerformance;
+import org.apache.kafka.tools.ReplicaVerificationTool;
 import org.apache.kafka.tools.ShareConsumerPerformance;
 import org.apache.kafka.tools.StreamsResetter;
 import org.apache.kafka.tools.TopicCommand;
@@ -48,6 +50,7 @@ class FurtherTools extends ToolRun {
 
     void all() throws Exception {
         settings();
+        clientMetrics();
         measurements();
         shareGroups();
         streamsGroups();
@@ -56,6 +59,9 @@ class FurtherTools extends ToolRun {
     }
 
     private void settings() throws Exception {
+        setAndDelete("message.max.bytes", "2000000", "brokers", "--entity-name", "1");
+        setAndDelete("log.retention.ms", "86400000", "brokers", "--entity-default");
+        setAndDelete("io.barnabas.net.node.Node", "DEBUG", "broker-loggers", "--entity-name", "1");
         setAndDelete("consumer.session.timeout.ms", "50000", "groups", "--entity-name", "patient");
         setAndDelete("controller_mutation_rate", "10", "clients", "--entity-name", "eager");
         run(FeatureCommand::main, cluster, "describe").succeeds().prints("Feature: group\\.version\\s");
@@ -69,6 +75,22 @@ class FurtherTools extends ToolRun {
                 .succeeds();
         runUntil(key + "=" + value, ConfigCommand::main, entity, "--describe").succeeds();
         runUntil("Completed updating", ConfigCommand::main, entity, "--alter", "--delete-config", key);
+    }
+
+    private void clientMetrics() throws Exception {
+        List<String> subscription = with(cluster, "--name", "producers");
+        run(
+                        ClientMetricsCommand::main,
+                        subscription,
+                        "--alter",
+                        "--metrics",
+                        "org.apache.kafka.producer.",
+                        "--interval",
+                        "60000")
+                .succeeds();
+        runUntil("^producers$", ClientMetricsCommand::main, cluster, "--list");
+        runUntil("interval\\.ms=60000", ClientMetricsCommand::main, subscription, "--describe");
+        run(ClientMetricsCommand::main, subscription, "--delete").succeeds();
     }
 
     private void measurements() throws Exception {
@@ -186,5 +208,20 @@ class FurtherTools extends ToolRun {
             // The exit code is not checked: the tool takes the zeros at the end of a segment in use for damage.
             run(DumpLogSegments::main, on("--files", segment.toString())).prints("^baseOffset: 0 .*isvalid: true");
         }
+        // Its main method returns while its threads work; they are stopped when the next tool ends.
+        Tool verification = arguments -> {
+            ReplicaVerificationTool.main(arguments);
+            Thread.currentThread().join();
+        };
+        start(
+                        verification,
+                        on("--broker-list", servers),
+                        "--topics-include",
+                        "load",
+                        "--time",
+                        "-2",
+                        "--report-interval-ms",
+                        "500")
+                .says("max lag is 0 for partition load-0");
     }
 }

@@ -439,11 +439,13 @@ public class KafkaTools extends ToolRun {
                 plan, "{\"version\":1,\"partitions\":[{\"topic\":\"moving\",\"partition\":0,\"replicas\":[3,2]}]}");
         List<String> moves = with(cluster, "--reassignment-json-file", plan.toString());
         runUntil("moving-0|moving", TopicCommand::main, cluster, "--list");
-        run(ReassignPartitionsCommand::main, moves, "--execute")
+        run(ReassignPartitionsCommand::main, moves, "--execute", "--throttle", "10000000")
                 .succeeds()
+                .prints("throttle limit was set to 10000000 B/s")
                 .prints("Successfully started partition reassignment for moving-0");
         runUntil("Reassignment of partition moving-0 is completed", ReassignPartitionsCommand::main, moves, "--verify")
-                .succeeds();
+                .succeeds()
+                .prints("Clearing broker-level throttles");
         Files.delete(plan);
         runUntil("No partition reassignments found", ReassignPartitionsCommand::main, cluster, "--list");
         runUntil(
