@@ -150,6 +150,10 @@ public final class DescribeConfigsHandler
         Map<String, String> own =
                 broker.quorum().image().configs().getOrDefault(new ClientMetrics(resource.resourceName()), Map.of());
         describe(request, resource, result, ClientMetricsConfigs.all(), ConfigSource.CLIENT_METRICS_CONFIG, own);
+        // Kafka does not show the default behind a subscription's own value.
+        for (DescribeConfigsResourceResult config : result.configs()) {
+            config.setSynonyms(config.synonyms().stream().limit(1).toList());
+        }
         return result;
     }
 
