@@ -18,6 +18,7 @@ import org.apache.kafka.common.config.ConfigResource;
 public record ConfigChange(Map<String, String> set, List<String> unset) {
 
     public void apply(ClusterClient cluster, Admin admin, ConfigTarget target) {
+        target.requireKnownNode(cluster, admin);
         if (!unset.isEmpty()) {
             refuseUnknown(cluster, admin, target.resource());
         }

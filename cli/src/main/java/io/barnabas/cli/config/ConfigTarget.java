@@ -1,6 +1,12 @@
 package io.barnabas.cli.config;
 
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -38,10 +44,31 @@ public record ConfigTarget(ConfigResource resource) {
     }
 
     private boolean hasName() {
-        return switch (resource.type()) {
-            case BROKER, BROKER_LOGGER -> resource.name().matches("\\d{1,9}");
-            default -> !resource.name().isEmpty();
-        };
+        return isOfNodes()
+                ? resource.name().matches("\\d{1,9}")
+                : !resource.name().isEmpty();
+    }
+
+    private boolean isOfNodes() {
+        return resource.type() == ConfigResource.Type.BROKER || resource.type() == ConfigResource.Type.BROKER_LOGGER;
+    }
+
+    /** Refuses a node that the cluster does not have: Kafka's client would wait for it until its time is up. */
+    void requireKnownNode(ClusterClient cluster, Admin admin) {
+        if (!isOfNodes() || resource.isDefault()) {
+            return;
+        }
+        List<Integer> known =
+                cluster
+                        .get(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
+                                .nodes())
+                        .stream()
+                        .map(Node::id)
+                        .sorted()
+                        .toList();
+        if (!known.contains(Integer.valueOf(resource.name()))) {
+            throw new CommandFailedException("there is no node " + resource.name() + "; the nodes are " + known);
+        }
     }
 
     private static ConfigTarget of(ConfigResource.Type type, String name) {

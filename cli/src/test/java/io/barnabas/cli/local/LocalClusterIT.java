@@ -450,6 +450,7 @@ class LocalClusterIT extends ClusterCommands {
         Run started = barnabas("", "config set node:1 num.partitions=3");
         assertThat(started.exit()).isEqualTo(1);
         assertThat(started.err().lines()).singleElement().asString().contains("restart");
+        assertThat(barnabas("", "config describe node:9").err()).contains("there is no node 9");
         assertThat(succeed("config describe node:2 --all")).contains("num.partitions", "node.properties");
         assertThat(barnabas("", "config set orders retention.ms=1").exit()).isEqualTo(2);
         assertThat(barnabas("", "topic alter orders").exit()).isEqualTo(2);

@@ -3,6 +3,7 @@ package io.barnabas.net.kafka.handler.config;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import io.barnabas.net.text.Spelling;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +51,8 @@ final class NodeLoggers {
         Optional<String> flaw = Stream.concat(change.set().keySet().stream(), change.unset().stream())
                 .filter(name -> !loggers.containsKey(name))
                 .findFirst()
-                .map(name -> "logger '" + name + "' does not exist; those of a node begin with io.barnabas")
+                .map(name -> "logger '" + name + "' does not exist; did you mean "
+                        + Spelling.closest(name, List.copyOf(loggers.keySet())) + "?")
                 .or(() -> change.set().values().stream()
                         .filter(level -> !LEVELS.contains(level.strip().toUpperCase(Locale.ROOT)))
                         .findFirst()
