@@ -52,6 +52,7 @@ class NodeConfigTest {
                 .isEqualTo(new TreeMap<>(Map.ofEntries(
                         Map.entry("node.id", "(required)"),
                         Map.entry("broker.rack", "(none)"),
+                        Map.entry("replica.selector.class", ""),
                         Map.entry("listeners", "PLAINTEXT://127.0.0.1:9092"),
                         Map.entry("advertised.listeners", "(none)"),
                         Map.entry(
