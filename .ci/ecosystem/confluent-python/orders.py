@@ -134,7 +134,8 @@ def administration():
     [config] = done(admin.describe_configs([ConfigResource("broker", "1")]))
     assert "log.retention.ms" in config
     done(admin.create_partitions([NewPartitions(topic, 6)]))
-    until("the new partitions", lambda: len(admin.list_topics(topic, 60).topics[topic].partitions) == 6)
+    # Not by its name: librdkafka would ask for it again after its deletion, which creates it anew.
+    until("the new partitions", lambda: len(admin.list_topics(timeout=60).topics[topic].partitions) == 6)
     [group] = admin.list_groups(topic, 60)
     assert group.state == "Empty", group.state
     done(admin.delete_topics([topic], operation_timeout=30))
