@@ -89,7 +89,9 @@ final class Segment {
         if (firstTimestamp < 0 && extent.maxTimestamp() >= 0) {
             HeaderCursor cursor = new HeaderCursor(file, 0, extent.size());
             for (BatchHeader header = cursor.next(); header != null && firstTimestamp < 0; header = cursor.next()) {
-                firstTimestamp = timestampOf(header, cursor.position());
+                // Not below the time by which the batch rolled this segment, or each one like it would roll another.
+                long claimed = header.tellsMaxTimestamp() ? -1 : header.baseTimestamp();
+                firstTimestamp = Math.max(claimed, timestampOf(header, cursor.position()));
             }
         }
         return firstTimestamp;
