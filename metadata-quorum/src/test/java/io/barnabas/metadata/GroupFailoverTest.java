@@ -92,7 +92,7 @@ class GroupFailoverTest {
                             new GroupCoordinatorConfig(
                                     id,
                                     new UUID(0, id),
-                                    SETTINGS,
+                                    () -> SETTINGS,
                                     TransactionSettings.DEFAULT,
                                     System::currentTimeMillis,
                                     () -> true),

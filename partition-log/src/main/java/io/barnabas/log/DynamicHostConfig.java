@@ -5,6 +5,7 @@ import io.barnabas.log.rules.ThrottledReplicas;
 /**
  * The settings of all replicas of a node that can change while they run.
  *
+ * @param flushIntervalMs {@code log.flush.interval.ms}, of use with {@link FlushMode#ASYNC} only
  * @param producerIdleMs {@code producer.id.expiration.ms}
  * @param catchUpBytesPerSecond {@code replica.catchup.bytes.per.second}, 0 for no limit
  * @param moveBytesPerSecond {@code replica.alter.log.dirs.io.max.bytes.per.second}
@@ -12,6 +13,7 @@ import io.barnabas.log.rules.ThrottledReplicas;
  * @param throttled the throttles of reassignments
  */
 public record DynamicHostConfig(
+        long flushIntervalMs,
         long producerIdleMs,
         long catchUpBytesPerSecond,
         long moveBytesPerSecond,

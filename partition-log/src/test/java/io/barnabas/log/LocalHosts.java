@@ -118,8 +118,8 @@ final class LocalHosts implements AutoCloseable {
                 partition -> renew(id, partition),
                 defaults,
                 flushMode,
-                100,
                 new DynamicHostConfig(
+                        100,
                         TimeUnit.DAYS.toMillis(1),
                         0,
                         Long.MAX_VALUE,

@@ -38,8 +38,7 @@ public record ConfigChange(Map<String, String> set, List<String> unset) {
         List<AlterConfigOp> unknown = unset.stream()
                 .filter(key -> known.get(key) == null)
                 // Some settings of nodes are described only while they are set.
-                .filter(key -> resource.type() != ConfigResource.Type.BROKER
-                        || !DynamicKeys.all().containsKey(key))
+                .filter(key -> resource.type() != ConfigResource.Type.BROKER || !DynamicKeys.contains(key))
                 .map(key -> new AlterConfigOp(new ConfigEntry(key, ""), OpType.SET))
                 .toList();
         if (!unknown.isEmpty()) {

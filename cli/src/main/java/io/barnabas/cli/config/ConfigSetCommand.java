@@ -1,6 +1,7 @@
 package io.barnabas.cli.config;
 
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.text.PropertiesText;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -42,7 +43,9 @@ final class ConfigSetCommand implements Runnable {
         try (Admin admin = cluster.admin()) {
             Map<String, String> stored = TypedValue.all(settings);
             new ConfigChange(stored, List.of()).apply(cluster, admin, target);
-            stored.forEach((key, value) -> spec.commandLine().getOut().println(target + ": " + key + "=" + value));
+            stored.forEach((key, value) -> spec.commandLine()
+                    .getOut()
+                    .println(target + ": " + key + "=" + (PropertiesText.isSecret(key) ? "(hidden)" : value)));
         }
     }
 }

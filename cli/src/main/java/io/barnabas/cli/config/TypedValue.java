@@ -3,6 +3,7 @@ package io.barnabas.cli.config;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Sizes;
+import io.barnabas.net.text.PropertiesText;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -25,6 +26,9 @@ public final class TypedValue {
 
     /** @throws CommandFailedException when a time or a size cannot be parsed */
     static String of(String key, String value) {
+        if (PropertiesText.isSecret(key)) {
+            return value;
+        }
         String stripped = value.strip();
         if (stripped.matches("-?\\d+(_\\d+)*")) {
             return stripped.replace("_", "");

@@ -7,13 +7,13 @@ import io.barnabas.metadata.group.GroupCoordinatorConfig;
 import io.barnabas.metadata.group.NodeGroupCoordinator;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
-import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.group.GroupSettings;
-import io.barnabas.metadata.rules.transaction.TransactionSettings;
+import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.GroupShards;
+import io.barnabas.metadata.rules.transaction.TransactionSettings;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -119,7 +119,8 @@ final class BenchQuorum implements AutoCloseable {
                         List.of(new Endpoint("PLAINTEXT", "127.0.0.1", 9092)),
                         addresses.get(id),
                         "127.0.0.1:1",
-                        Optional.empty(), new UUID(0, 0)));
+                        Optional.empty(),
+                        new UUID(0, 0)));
         long epoch = ((CommandReply.NodeEpoch) reply).epoch();
         heartbeats.scheduleWithFixedDelay(() -> heartbeat(id, epoch), 0, 500, TimeUnit.MILLISECONDS);
         coordinators.put(
@@ -129,7 +130,7 @@ final class BenchQuorum implements AutoCloseable {
                         new GroupCoordinatorConfig(
                                 id,
                                 incarnation,
-                                GroupSettings.DEFAULT,
+                                () -> GroupSettings.DEFAULT,
                                 TransactionSettings.DEFAULT,
                                 System::currentTimeMillis,
                                 () -> true),
@@ -176,7 +177,8 @@ final class BenchQuorum implements AutoCloseable {
                 Optional.empty(),
                 GroupRequest.NO_GENERATION,
                 Optional.empty(),
-                List.of(new GroupRequest.OffsetToCommit(TOPIC, "topic", 0, offset, 1, "")), true);
+                List.of(new GroupRequest.OffsetToCommit(TOPIC, "topic", 0, offset, 1, "")),
+                true);
     }
 
     RatisMetadataQuorum node(int id) {

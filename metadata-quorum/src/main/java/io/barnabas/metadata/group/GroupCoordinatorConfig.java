@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.transaction.TransactionSettings;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Configures a node's group coordinator.
@@ -12,7 +13,7 @@ import java.util.function.LongSupplier;
  * @param nodeId the node's id
  * @param incarnation the incarnation with which the node's process registers; the process does not coordinate shards
  *     given to another one
- * @param settings settings of the groups
+ * @param settings settings of the groups, which may change
  * @param transactions settings of the transactions
  * @param clockMs the time, in ms since 1970; must not jump
  * @param trusted whether the metadata quorum has heard from this node within its session timeout; when it has not,
@@ -21,7 +22,7 @@ import java.util.function.LongSupplier;
 public record GroupCoordinatorConfig(
         int nodeId,
         UUID incarnation,
-        GroupSettings settings,
+        Supplier<GroupSettings> settings,
         TransactionSettings transactions,
         LongSupplier clockMs,
         BooleanSupplier trusted) {}

@@ -66,6 +66,12 @@ public final class DynamicKeys {
         all.putAll(ONLY_DYNAMIC.settings());
         Stream.of(
                         NodeKeys.MAX_CONNECTIONS,
+                        NodeKeys.MAX_CONNECTIONS_PER_IP,
+                        NodeKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES,
+                        NodeKeys.MAX_CONNECTION_CREATION_RATE,
+                        NodeKeys.LOG_FLUSH_INTERVAL_MS,
+                        GroupConfigs.CONSUMER_ASSIGNMENT_INTERVAL_MS,
+                        GroupConfigs.STREAMS_ASSIGNMENT_INTERVAL_MS,
                         NodeKeys.MOVE_BYTES_PER_SECOND,
                         NodeKeys.REPLICA_CATCHUP_BYTES_PER_SECOND,
                         NodeKeys.PRODUCER_ID_EXPIRATION_MS,
@@ -76,7 +82,15 @@ public final class DynamicKeys {
         return new SettingTable("node", "", all);
     }
 
-    /** All these settings by name. */
+    /** Whether a key is that of a dynamic setting, of the node or of a listener. */
+    public static boolean contains(String key) {
+        return all().containsKey(key)
+                || ListenerKey.parse(key)
+                        .filter(own -> own.isDynamic() && own.name().equals(key))
+                        .isPresent();
+    }
+
+    /** All these settings by name, except those of single listeners. */
     public static Map<String, Setting<?>> all() {
         return ALL.settings();
     }
@@ -87,8 +101,13 @@ public final class DynamicKeys {
      * @param after the node's settings with the change
      */
     public static Optional<String> flaw(Map<String, String> changed, NodeSettings after) {
-        return ALL.flaw(changed, DynamicKeys::notDynamic)
+        Map<String, Setting<?>> known = ListenerKey.among(changed.keySet());
+        known.keySet().removeIf(key -> !contains(key));
+        known.putAll(all());
+        return new SettingTable(ALL.title(), "", known)
+                .flaw(changed, DynamicKeys::notDynamic)
                 .or(() -> TopicConfigs.tooLarge(TopicConfigs.MESSAGE_MAX_BYTES, changed, after.file()))
+                .or(() -> NodeKeys.lockout(after.inForce()))
                 .or(() -> TopicConfigs.flaw(Map.of(), after.inForce()));
     }
 
@@ -96,11 +115,11 @@ public final class DynamicKeys {
      * Whether a change names the key store or trust store that is in use. That tells Kafka to read the file again, which a
      * node does by itself.
      */
-    public static boolean isReload(String name, String value, Map<String, String> file) {
+    public static boolean isReload(String name, String value, Map<String, String> inForce) {
         String plain = LISTENER_PREFIX.matcher(name).replaceFirst("");
         return List.of(SecurityKeys.KEY_STORE.name(), SecurityKeys.TRUST_STORE.name())
                         .contains(plain)
-                && value.equals(file.get(plain));
+                && value.equals(inForce.getOrDefault(name, inForce.get(plain)));
     }
 
     private static String notDynamic(String name) {
@@ -109,6 +128,10 @@ public final class DynamicKeys {
                     + COARSE_TIME.matcher(name).replaceFirst("$1.ms");
         }
         String plain = LISTENER_PREFIX.matcher(name).replaceFirst("");
+        if (contains("listener.name.any." + plain)) {
+            return "setting '" + plain + "' changes for one listener of one node: set listener.name.NAME." + plain
+                    + ", with the name in small letters";
+        }
         if (NodeKeys.all().containsKey(plain) && !all().containsKey(plain)) {
             return "setting '" + plain
                     + "' of a node is read when it starts: change its node.properties and restart it";

@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The settings in {@code node.properties}. Defaults are Kafka's unless the description says otherwise. */
 public final class NodeKeys {
@@ -116,6 +117,21 @@ public final class NodeKeys {
             Connections of clients at one time, on all listeners together. Beyond that, those that have not sent a request yet
             are closed for new ones. A low limit of open files allows fewer, which the log says at the start. Kafka's own
             default is no limit.""");
+    public static final Setting<Integer> MAX_CONNECTIONS_PER_IP =
+            CLIENTS.add("max.connections.per.ip", integer(0), Integer.MAX_VALUE, """
+            Connections from one address at one time; further ones are closed. With 0 only the addresses in
+            max.connections.per.ip.overrides may connect.""");
+    public static final Setting<List<String>> MAX_CONNECTIONS_PER_IP_OVERRIDES = CLIENTS.add(
+            "max.connections.per.ip.overrides",
+            items(
+                    "host:number, or several with commas between",
+                    all -> all.stream().allMatch(NodeKeys::isOverride)),
+            "",
+            """
+            Limits of single addresses in place of max.connections.per.ip. Host names are looked up when the setting is read.""");
+    public static final Setting<Integer> MAX_CONNECTION_CREATION_RATE =
+            CLIENTS.add("max.connection.creation.rate", integer(0), Integer.MAX_VALUE, """
+            New connections a second, on all listeners together; further ones wait to be accepted. 0 counts as 1.""");
     public static final Setting<Long> CONNECTIONS_MAX_IDLE_MS =
             CLIENTS.add("connections.max.idle.ms", longInteger(1), 600_000, """
             Idle time after which a connection is closed.""");
@@ -272,6 +288,20 @@ public final class NodeKeys {
     }
 
     private NodeKeys() {}
+
+    private static boolean isOverride(String item) {
+        int colon = item.lastIndexOf(':');
+        return colon > 0 && Integer.parseInt(item.substring(colon + 1).strip()) >= 0;
+    }
+
+    /** Returns why no client could connect with these settings; empty when some can. */
+    public static Optional<String> lockout(Map<String, String> settings) {
+        return MAX_CONNECTIONS_PER_IP.in(settings) == 0
+                        && MAX_CONNECTIONS_PER_IP_OVERRIDES.in(settings).isEmpty()
+                ? Optional.of(MAX_CONNECTIONS_PER_IP.refused(
+                        0, "nobody could connect without " + MAX_CONNECTIONS_PER_IP_OVERRIDES.name()))
+                : Optional.empty();
+    }
 
     private static ValueType<String> directory() {
         return text("one directory", value -> !value.isEmpty() && value.indexOf(',') < 0);

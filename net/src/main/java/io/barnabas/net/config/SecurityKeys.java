@@ -33,7 +33,8 @@ public final class SecurityKeys {
             RAFT_TLS.optional("raft.ssl.trust.certificates.location", file(), "ca.crt", """
             PEM file with the authority's certificates, which sign those of the nodes and no others.""");
 
-    static final SettingTable TLS = new SettingTable("TLS of clients", "For listeners with SSL.");
+    static final SettingTable TLS = new SettingTable("TLS of clients", """
+            For listeners with SSL. One listener can have values of its own, as in listener.name.external.ssl.keystore.location.""");
 
     public static final Setting<String> KEY_STORE = TLS.optional("ssl.keystore.location", text(), "tls/node.pem", """
             File with the node's certificate, those between it and a trusted one, and its key. It is read again when it

@@ -49,12 +49,10 @@ public final class HttpListener implements AutoCloseable {
             (int) Math.clamp(OpenFiles.processLimit() / 32, 10, MOST_CONNECTIONS),
             OpenFiles.forNodes());
 
-    private final Optional<ListenerTls> tls;
     private final InetSocketAddress address;
     private volatile Front front;
 
     private HttpListener(String host, int port, Optional<ListenerTls> tls, Front first) throws IOException {
-        this.tls = tls;
         this.front = first;
         ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
@@ -127,6 +125,5 @@ public final class HttpListener implements AutoCloseable {
     public void close() {
         connections.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
-        tls.ifPresent(ListenerTls::close);
     }
 }

@@ -6,6 +6,7 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.net.config.NodeSettings;
 import io.barnabas.net.telemetry.ClientReports;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -50,6 +51,9 @@ public interface Broker {
      * cluster is then old, and most likely another node knows better.
      */
     boolean isCutOff();
+
+    /** Returns why a listener's TLS could not run with these settings of the node; empty when it could. Reads files. */
+    Optional<String> tlsFlaw(String listener, Map<String, String> settings);
 
     /** The node settings that handlers need. */
     BrokerSettings settings();

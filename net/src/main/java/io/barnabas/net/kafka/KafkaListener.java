@@ -4,10 +4,11 @@ import io.barnabas.net.Sockets;
 import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.frame.FrameReader;
 import io.barnabas.net.login.Login;
-import io.barnabas.net.tls.ListenerTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
@@ -69,6 +70,7 @@ public final class KafkaListener implements AutoCloseable {
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.AUTO_READ, false)
+                .handler(new AcceptRate())
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childHandler(new ChannelInitializer<SocketChannel>() {
@@ -108,8 +110,22 @@ public final class KafkaListener implements AutoCloseable {
         }
     }
 
+    /** Pauses accepting while connections come too fast; they wait in the system's backlog. */
+    private final class AcceptRate extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext port, Object connection) {
+            long pauseNs = config.security().quotas().connections().pauseAfterAccept();
+            if (pauseNs > 0) {
+                port.channel().config().setAutoRead(false);
+                port.executor().schedule(KafkaListener.this::open, pauseNs, TimeUnit.NANOSECONDS);
+            }
+            port.fireChannelRead(connection);
+        }
+    }
+
     private void accept(SocketChannel channel) {
-        if (!config.limit().admit(channel)) {
+        if (!config.security().quotas().connections().admit(channel)
+                || !config.limit().admit(channel)) {
             return;
         }
         long tooEarlyMs =
@@ -162,6 +178,5 @@ public final class KafkaListener implements AutoCloseable {
             bound.close().awaitUninterruptibly();
         }
         connections.close().awaitUninterruptibly();
-        config.security().tls().ifPresent(ListenerTls::close);
     }
 }

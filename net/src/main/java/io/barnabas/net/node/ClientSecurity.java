@@ -50,10 +50,16 @@ final class ClientSecurity {
         });
     }
 
-    static ClientQuotas quotas(NodeConfig config, MetadataQuorum quorum) {
+    static ClientQuotas quotas(NodeConfig config, MetadataQuorum quorum, SettingsWatch watch) {
         Map<String, String> settings = config.broker().explicit();
         long windows = NodeKeys.MUTATION_WINDOWS.in(settings);
-        return new ClientQuotas(
+        ClientQuotas quotas = new ClientQuotas(
                 () -> quorum.image().security().quotas(), windows * NodeKeys.MUTATION_WINDOW_SECONDS.in(settings));
+        watch.add(changed -> quotas.connections()
+                .configure(
+                        NodeKeys.MAX_CONNECTIONS_PER_IP.in(changed),
+                        NodeKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES.in(changed),
+                        NodeKeys.MAX_CONNECTION_CREATION_RATE.in(changed)));
+        return quotas;
     }
 }

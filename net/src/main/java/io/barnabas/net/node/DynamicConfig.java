@@ -52,6 +52,7 @@ final class DynamicConfig {
 
     DynamicHostConfig host() {
         return new DynamicHostConfig(
+                NodeKeys.LOG_FLUSH_INTERVAL_MS.in(settings),
                 NodeKeys.PRODUCER_ID_EXPIRATION_MS.in(settings),
                 NodeKeys.REPLICA_CATCHUP_BYTES_PER_SECOND.in(settings),
                 NodeKeys.MOVE_BYTES_PER_SECOND.in(settings),

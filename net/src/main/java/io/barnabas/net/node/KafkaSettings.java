@@ -2,6 +2,7 @@ package io.barnabas.net.node;
 
 import io.barnabas.net.config.HostPort;
 import io.barnabas.net.config.ListenerAddress;
+import io.barnabas.net.config.ListenerKey;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.SecurityKeys;
 import io.barnabas.net.config.Setting;
@@ -80,13 +81,25 @@ final class KafkaSettings {
         takeVoters();
         takeAddressOfOneThatDoesNotVote();
         for (String key : List.copyOf(settings.keySet())) {
+            if (isOfListener(key, settings)) {
+                continue;
+            }
             if (key.startsWith("listener.name.") && key.endsWith(".ssl.client.auth")) {
-                problems.add(key + " is refused: set ssl.client.auth, which holds for all listeners");
+                problems.add(
+                        key + " is refused: clients have no such listener; name one, or set ssl.client.auth for all");
             } else if (!NodeKeys.all().containsKey(key) || isForeignSelector(key)) {
                 settings.remove(key);
                 unused.add(key);
             }
         }
+    }
+
+    /** Whether a key is a TLS setting of one of the listeners for clients. */
+    static boolean isOfListener(String key, Map<String, String> settings) {
+        return ListenerKey.parse(key)
+                .filter(own -> items(NodeKeys.LISTENERS.textIn(settings).orElse("")).stream()
+                        .anyMatch(listener -> nameOf(listener).equals(own.listener())))
+                .isPresent();
     }
 
     /** Takes the listeners' JAAS entries for GSSAPI as the one of the node. */

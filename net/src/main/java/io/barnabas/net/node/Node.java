@@ -13,6 +13,7 @@ import io.barnabas.metadata.group.GroupCoordinatorConfig;
 import io.barnabas.metadata.group.NodeGroupCoordinator;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
@@ -36,7 +37,6 @@ import io.barnabas.net.raft.ReplicaLinks;
 import io.barnabas.net.telemetry.ClientReports;
 import io.barnabas.net.text.Causes;
 import io.barnabas.net.tls.Certificates;
-import io.barnabas.net.tls.ListenerTls;
 import io.barnabas.net.transaction.CoordinatorClient;
 import io.barnabas.net.transaction.LedPartitions;
 import io.barnabas.net.transaction.MarkerWriter;
@@ -161,13 +161,17 @@ public final class Node implements AutoCloseable {
         stopSteps.add("the data directories", directories::close);
         ScheduledThreadPoolExecutor control = startControlThread();
         requireFreePorts();
-        NodeSite site = NodeSite.bind(
-                config.http(), isEncrypted() ? Optional.of(tls()) : Optional.empty(), () -> obstacle, stopSteps);
-        watchCertificates(control);
+        EncryptedListeners encrypted = new EncryptedListeners(config);
+        stopSteps.add("the certificates", encrypted::close);
+        NodeSite site = NodeSite.bind(config.http(), encrypted.first(), () -> obstacle, stopSteps);
+        watchCertificates(encrypted, control);
 
         obstacle = "the node starts: it reads its metadata";
         MetadataQuorum quorum = openQuorum(directories.metadata());
 
+        SettingsWatch settings = new SettingsWatch(quorum, config);
+        stopSteps.add("the dynamic settings", settings::close);
+        settings.add(encrypted::configure);
         obstacle = "the node starts: it reads its logs";
         FileNeeds files = countFiles(directories);
         ReplicaLinks links = new ReplicaLinks(new RaftTransport(RaftSettings.partitionTransport(
@@ -176,12 +180,12 @@ public final class Node implements AutoCloseable {
 
         // Clients are sent here as soon as the node has registered, so everything that takes time comes before.
         LedPartitions led = new LedPartitions(quorum, host);
-        GroupCoordinator groups = openGroups(quorum, markerWriter(quorum, host, led, links, control));
+        GroupCoordinator groups = openGroups(quorum, settings, markerWriter(quorum, host, led, links, control));
         CompletableFuture<PeerRequests.Answers> clients = new CompletableFuture<>();
-        NodeBroker broker = broker(quorum, groups, host, links, clients);
+        NodeBroker broker = broker(quorum, groups, host, links, clients, encrypted);
         AccessControl access = new AccessControl(
                 config.clients().access(), () -> quorum.image().security().rules());
-        List<KafkaListener> listeners = listeners(broker, access, clients, files);
+        List<KafkaListener> listeners = listeners(broker, access, clients, files, settings);
         Router pages = pages(broker, access, listeners);
 
         obstacle = "the node starts: it waits for a majority of the metadata quorum";
@@ -195,6 +199,7 @@ public final class Node implements AutoCloseable {
         }
         await(member.join(config.heartbeatInterval()));
         await(FirstUsers.bringIn(config.metadataDir(), quorum));
+        settings.refresh();
         openListeners(listeners);
         LOG.info(
                 "node {} serves {} after {} ms",
@@ -257,7 +262,8 @@ public final class Node implements AutoCloseable {
             GroupCoordinator groups,
             PartitionHost host,
             ReplicaLinks links,
-            CompletableFuture<PeerRequests.Answers> clients) {
+            CompletableFuture<PeerRequests.Answers> clients,
+            EncryptedListeners encrypted) {
         CoordinatorClient coordinators = new CoordinatorClient(config.nodeId(), quorum, groups, links);
         return new NodeBroker(
                 config.nodeId(),
@@ -269,6 +275,7 @@ public final class Node implements AutoCloseable {
                 new ClientReports(),
                 host,
                 this::isCutOff,
+                encrypted,
                 config.broker());
     }
 
@@ -313,7 +320,6 @@ public final class Node implements AutoCloseable {
                 partition -> renew(quorum, partition),
                 TopicConfigs.resolve(Map.of(), config.broker().explicit()),
                 config.log().flush(),
-                config.log().flushInterval().toMillis(),
                 configAt(quorum.image()).host(),
                 config.log().retentionCheck().toMillis(),
                 config.log().scrub(),
@@ -433,7 +439,10 @@ public final class Node implements AutoCloseable {
         return new DynamicConfig(image, config.nodeId(), config.broker().explicit());
     }
 
-    private GroupCoordinator openGroups(MetadataQuorum quorum, MarkerWriter markers) throws NodeStartException {
+    private GroupCoordinator openGroups(MetadataQuorum quorum, SettingsWatch settings, MarkerWriter markers)
+            throws NodeStartException {
+        AtomicReference<GroupSettings> inForce = new AtomicReference<>(config.groups());
+        settings.add(changed -> inForce.set(new GroupSettingsReader(changed).read()));
         // The wall clock may be set back; sessions must not last longer for that.
         long begunMs = System.currentTimeMillis();
         long begunNs = System.nanoTime();
@@ -442,7 +451,7 @@ public final class Node implements AutoCloseable {
                 new GroupCoordinatorConfig(
                         config.nodeId(),
                         incarnation,
-                        config.groups(),
+                        inForce::get,
                         config.transactions(),
                         () -> begunMs + (System.nanoTime() - begunNs) / 1_000_000,
                         this::isHeard),
@@ -453,7 +462,11 @@ public final class Node implements AutoCloseable {
 
     /** Creates the Kafka listeners, without binding their ports yet. */
     private List<KafkaListener> listeners(
-            NodeBroker broker, AccessControl access, CompletableFuture<PeerRequests.Answers> peers, FileNeeds files)
+            NodeBroker broker,
+            AccessControl access,
+            CompletableFuture<PeerRequests.Answers> peers,
+            FileNeeds files,
+            SettingsWatch settings)
             throws IOException, NodeStartException {
         ConnectionLimit limit = new ConnectionLimit(
                 "max.connections", () -> configAt(broker.quorum().image()).maxConnections(), files.forClients());
@@ -462,11 +475,11 @@ public final class Node implements AutoCloseable {
         ApiTable apis = KafkaApis.of(broker, loops.logins());
         peers.complete(new PeerRequests.Answers(apis, loops, memory.clients(), access));
         Mechanisms mechanisms = ClientSecurity.mechanisms(config, broker.quorum());
-        ClientQuotas quotas = ClientSecurity.quotas(config, broker.quorum());
+        ClientQuotas quotas = ClientSecurity.quotas(config, broker.quorum(), settings);
         List<KafkaListener> listeners = new ArrayList<>();
         for (ProtectedListener listener : config.listeners()) {
             ListenerSecurity security = new ListenerSecurity(
-                    listener.isEncrypted() ? Optional.of(tls()) : Optional.empty(),
+                    broker.encrypted().of(listener),
                     listener.hasLogins() ? Optional.of(mechanisms) : Optional.empty(),
                     access,
                     quotas);
@@ -488,25 +501,17 @@ public final class Node implements AutoCloseable {
         return listeners;
     }
 
-    private void watchCertificates(ScheduledThreadPoolExecutor control) throws IOException, NodeStartException {
+    private void watchCertificates(EncryptedListeners encrypted, ScheduledThreadPoolExecutor control) {
         config.raft()
                 .tls()
                 .ifPresent(nodes -> certificates.add(Certificates.in(nodes.certificateChain(), nodes.trusted())));
-        if (isEncrypted()) {
-            ListenerTls clients = tls();
-            stopSteps.add("the watch over certificates", clients::close);
-            certificates.add(clients::certificates);
-        }
+        certificates.add(encrypted::certificates);
         // Reading files may be slow.
         new Duty(
                         "looking at the certificates",
                         Duration.ofDays(1),
                         () -> Thread.ofVirtual().start(certificates::warn))
                 .repeatOn(control);
-    }
-
-    private boolean isEncrypted() {
-        return config.listeners().stream().anyMatch(ProtectedListener::isEncrypted);
     }
 
     /** Creates the pages of the console and the metrics. Their users are those of the Kafka listeners. */
@@ -525,11 +530,6 @@ public final class Node implements AutoCloseable {
                                 () -> broker.quorum().image().security().users()))
                         : Optional.empty(),
                 config.http().allowedHosts());
-    }
-
-    private ListenerTls tls() throws IOException {
-        NodeConfig.Clients clients = config.clients();
-        return new ListenerTls(clients.tls(), clients.certificates(), clients.mappingRules());
     }
 
     /**

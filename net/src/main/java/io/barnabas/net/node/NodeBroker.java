@@ -13,6 +13,7 @@ import io.barnabas.net.kafka.Peers;
 import io.barnabas.net.kafka.TopicTraffic;
 import io.barnabas.net.kafka.Transactions;
 import io.barnabas.net.telemetry.ClientReports;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -28,6 +29,7 @@ record NodeBroker(
         ClientReports reports,
         PartitionHost partitions,
         BooleanSupplier cutOff,
+        EncryptedListeners encrypted,
         BrokerSettings settings)
         implements Broker {
 
@@ -65,5 +67,10 @@ record NodeBroker(
     @Override
     public boolean isCutOff() {
         return cutOff.getAsBoolean();
+    }
+
+    @Override
+    public Optional<String> tlsFlaw(String listener, Map<String, String> node) {
+        return encrypted.flaw(listener, node);
     }
 }

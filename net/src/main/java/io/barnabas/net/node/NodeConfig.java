@@ -127,17 +127,13 @@ public record NodeConfig(
     /**
      * Authentication and authorization of clients.
      *
-     * @param tls {@code ssl.*}
-     * @param certificates {@code ssl.client.auth}
-     * @param mappingRules {@code ssl.principal.mapping.rules}
+     * @param directory the directory at which relative paths of key stores and trust stores begin
      * @param logins {@code sasl.*}
      * @param kerberos empty unless a listener offers GSSAPI
      * @param access {@code super.users} and what belongs to it
      */
     public record Clients(
-            Map<String, String> tls,
-            String certificates,
-            String mappingRules,
+            Path directory,
             Mechanisms.Settings logins,
             Optional<Kerberos.Settings> kerberos,
             AccessControl.Settings access) {}
@@ -146,7 +142,6 @@ public record NodeConfig(
      * Defaults of partitions; topics may override what {@code LogConfig} holds.
      *
      * @param flush {@code log.flush}
-     * @param flushInterval {@code log.flush.interval.ms}
      * @param maxMessageBytes {@code message.max.bytes}
      * @param retentionCheck {@code log.retention.check.interval.ms}
      * @param scrub {@code log.scrub.*}
@@ -155,7 +150,7 @@ public record NodeConfig(
      */
     public record Log(
             FlushMode flush,
-            Duration flushInterval,
+
             int maxMessageBytes,
             Duration retentionCheck,
             ScrubConfig scrub,

@@ -3,12 +3,12 @@ package io.barnabas.net.node;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.index.IndexConfig;
-import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.transaction.TransactionSettings;
 import io.barnabas.net.config.GroupConfigs;
 import io.barnabas.net.config.HostPort;
 import io.barnabas.net.config.ListenerAddress;
+import io.barnabas.net.config.ListenerKey;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.Setting;
 import io.barnabas.net.config.TopicConfigs;
@@ -53,7 +53,9 @@ final class NodeConfigReader {
         this.directory = directory;
         Map<String, String> given = new TreeMap<>();
         for (String name : properties.stringPropertyNames()) {
-            given.put(name, properties.getProperty(name).strip());
+            given.put(
+                    ListenerKey.parse(name).map(ListenerKey::name).orElse(name),
+                    properties.getProperty(name).strip());
         }
         KafkaSettings translated = KafkaSettings.of(given);
         settings.putAll(translated.settings());
@@ -108,7 +110,7 @@ final class NodeConfigReader {
                                 .toList(),
                         get(NodeKeys.METRICS_BY_PARTITION)),
                 log(),
-                groups(),
+                new GroupSettingsReader(settings).read(),
                 new TransactionSettings(
                         get(NodeKeys.TRANSACTION_MAX_TIMEOUT_MS), get(NodeKeys.TRANSACTIONAL_ID_EXPIRATION_MS)),
                 millis(NodeKeys.BROKER_HEARTBEAT_INTERVAL_MS),
@@ -121,7 +123,7 @@ final class NodeConfigReader {
     /** Leaves out unknown keys: those that a later release has added must not stop a node that is downgraded from it. */
     private void leaveOutUnknown() {
         for (String name : List.copyOf(settings.keySet())) {
-            if (NodeKeys.all().containsKey(name)) {
+            if (NodeKeys.all().containsKey(name) || KafkaSettings.isOfListener(name, settings)) {
                 continue;
             }
             settings.remove(name);
@@ -136,7 +138,9 @@ final class NodeConfigReader {
     }
 
     private void checkEach() {
-        for (Setting<?> key : NodeKeys.all().values()) {
+        List<Setting<?>> keys = new ArrayList<>(NodeKeys.all().values());
+        keys.addAll(ListenerKey.among(settings.keySet()).values());
+        for (Setting<?> key : keys) {
             if (settings.containsKey(key.name())) {
                 key.flaw(settings.get(key.name())).ifPresent(problems::add);
             } else if (key.required() || key == NodeKeys.LOG_DIRS && !settings.containsKey(NodeKeys.LOG_DIR.name())) {
@@ -152,6 +156,7 @@ final class NodeConfigReader {
             refuse(NodeKeys.LOG_DIRS, "every directory may be named once");
         }
         checkListeners();
+        NodeKeys.lockout(settings).ifPresent(problems::add);
         checkRaft();
         checkOrder(GroupConfigs.MIN_SESSION_TIMEOUT_MS, GroupConfigs.MAX_SESSION_TIMEOUT_MS);
         checkOrder(GroupConfigs.CONSUMER_HEARTBEAT_INTERVAL_MS, GroupConfigs.CONSUMER_SESSION_TIMEOUT_MS);
@@ -280,7 +285,6 @@ final class NodeConfigReader {
     private NodeConfig.Log log() {
         return new NodeConfig.Log(
                 FlushMode.valueOf(get(NodeKeys.LOG_FLUSH).toUpperCase(Locale.ROOT)),
-                millis(NodeKeys.LOG_FLUSH_INTERVAL_MS),
                 get(TopicConfigs.MESSAGE_MAX_BYTES),
                 millis(NodeKeys.LOG_RETENTION_CHECK_INTERVAL_MS),
                 new ScrubConfig(
@@ -291,41 +295,6 @@ final class NodeConfigReader {
                         get(NodeKeys.LOG_INDEX_WRITE_BUFFER_BYTES),
                         get(NodeKeys.LOG_INDEX_REBUILD_BYTES_PER_SECOND)),
                 millis(NodeKeys.REPLICA_LAG_TIME_MAX_MS));
-    }
-
-    private GroupSettings groups() {
-        return new GroupSettings(
-                new GroupSettings.Classic(
-                        get(GroupConfigs.MIN_SESSION_TIMEOUT_MS),
-                        get(GroupConfigs.MAX_SESSION_TIMEOUT_MS),
-                        get(GroupConfigs.INITIAL_REBALANCE_DELAY_MS),
-                        get(GroupConfigs.MAX_SIZE)),
-                new GroupSettings.Consumer(
-                        get(GroupConfigs.CONSUMER_SESSION_TIMEOUT_MS),
-                        get(GroupConfigs.CONSUMER_HEARTBEAT_INTERVAL_MS),
-                        get(GroupConfigs.CONSUMER_MAX_SIZE),
-                        get(GroupConfigs.CONSUMER_REGEX_REFRESH_INTERVAL_MS),
-                        GroupSettings.Migration.named(get(GroupConfigs.CONSUMER_MIGRATION_POLICY)),
-                        get(GroupConfigs.CONSUMER_ASSIGNMENT_INTERVAL_MS)),
-                new GroupSettings.Share(
-                        get(GroupConfigs.SHARE_SESSION_TIMEOUT_MS),
-                        get(GroupConfigs.SHARE_HEARTBEAT_INTERVAL_MS),
-                        get(GroupConfigs.SHARE_MAX_SIZE)),
-                new GroupSettings.Offsets(
-                        get(GroupConfigs.OFFSET_METADATA_MAX_BYTES),
-                        TimeUnit.MINUTES.toMillis(get(GroupConfigs.OFFSETS_RETENTION_MINUTES)),
-                        get(GroupConfigs.OFFSETS_RETENTION_CHECK_INTERVAL_MS)),
-                new GroupSettings.Streams(
-                        get(GroupConfigs.STREAMS_SESSION_TIMEOUT_MS),
-                        get(GroupConfigs.STREAMS_HEARTBEAT_INTERVAL_MS),
-                        get(GroupConfigs.STREAMS_MAX_SIZE),
-                        get(GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY_MS),
-                        get(GroupConfigs.STREAMS_ASSIGNMENT_INTERVAL_MS),
-                        new GroupSettings.Standbys(
-                                get(GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS),
-                                get(GroupConfigs.STREAMS_RACK_AWARE_ASSIGNMENT_TAGS),
-                                get(GroupConfigs.STREAMS_TASK_OFFSET_INTERVAL_MS),
-                                get(GroupConfigs.STREAMS_ACCEPTABLE_RECOVERY_LAG))));
     }
 
     private List<Endpoint> advertised() {

@@ -46,7 +46,6 @@ final class NodeSite {
             LOG.info("console and metrics: {}://{}", tls.isPresent() ? "https" : "http", http.listener());
             return new NodeSite(Optional.of(bound), obstacle, stopSteps);
         } catch (IOException e) {
-            tls.ifPresent(ListenerTls::close);
             LOG.warn("no console and no metrics: {}; set http.listener to a free port", e.getMessage());
             return new NodeSite(Optional.empty(), obstacle, stopSteps);
         }

@@ -2,6 +2,7 @@ package io.barnabas.net.node;
 
 import io.barnabas.net.access.AccessControl;
 import io.barnabas.net.config.HostPort;
+import io.barnabas.net.config.ListenerKey;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.SecurityKeys;
 import io.barnabas.net.config.Setting;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,11 +37,13 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
     List<String> problems(HostPort console, List<ProtectedListener> listeners) {
         List<String> problems = new ArrayList<>();
         for (ProtectedListener listener : listeners) {
-            if (listener.isEncrypted() && !isSet(SecurityKeys.KEY_STORE)) {
+            Map<String, String> tls = ListenerKey.tlsOf(listener.name(), settings);
+            if (listener.isEncrypted() && SecurityKeys.KEY_STORE.find(tls).isEmpty()) {
                 problems.add("listeners=" + listener + " needs a certificate: set " + SecurityKeys.KEY_STORE.name());
             }
             boolean asksWho = listener.hasLogins()
-                    || listener.isEncrypted() && get(SecurityKeys.CLIENT_AUTH).equals("required");
+                    || listener.isEncrypted()
+                            && SecurityKeys.CLIENT_AUTH.in(tls).equals("required");
             if (!asksWho && !isInsecure() && !listener.address().isLoopback()) {
                 problems.add("listeners=" + listener
                         + " is refused: other machines reach it, and any of them may do everything."
@@ -108,17 +110,8 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
     }
 
     NodeConfig.Clients clients(List<ProtectedListener> listeners) {
-        Map<String, String> tls = new TreeMap<>();
-        NodeKeys.all().values().stream()
-                .filter(key -> key.name().startsWith("ssl."))
-                .forEach(key -> key.textIn(settings).ifPresent(value -> tls.put(key.name(), value)));
-        Stream.of(SecurityKeys.KEY_STORE, SecurityKeys.TRUST_STORE)
-                .forEach(key -> tls.computeIfPresent(
-                        key.name(), (name, file) -> path.apply(file).toString()));
         return new NodeConfig.Clients(
-                tls,
-                get(SecurityKeys.CLIENT_AUTH),
-                get(SecurityKeys.MAPPING_RULES),
+                path.apply(""),
                 new Mechanisms.Settings(
                         get(SecurityKeys.MECHANISMS),
                         Duration.ofMillis(get(SecurityKeys.MAX_REAUTH_MS)),

@@ -23,12 +23,19 @@ public final class ClientQuotas {
     private final long mutationWindowSeconds;
     private final Map<Account, Allowance> accounts = new ConcurrentHashMap<>();
 
+    private final ConnectionQuotas connections = new ConnectionQuotas();
+
     private record Account(QuotaKey key, QuotaEntity payer) {}
 
     /** @param mutationWindowSeconds for how long unused mutations are saved up; for other quotas it is one second */
     public ClientQuotas(Supplier<Quotas> quotas, long mutationWindowSeconds) {
         this.mutationWindowSeconds = mutationWindowSeconds;
         this.quotas = quotas;
+    }
+
+    /** The limits of connections that the node's settings give. */
+    public ConnectionQuotas connections() {
+        return connections;
     }
 
     /** Whether the cluster has any quotas. */

@@ -21,8 +21,8 @@ public final class RenewedContext implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RenewedContext.class);
     private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private final List<Path> files;
-    private final Source source;
+    private List<Path> files;
+    private Source source;
     private String state;
     private SslContext context;
     private long lookedNs = System.nanoTime();
@@ -46,6 +46,14 @@ public final class RenewedContext implements AutoCloseable {
     public synchronized SslHandler newHandler(Channel channel) {
         look();
         return context.newHandler(channel.alloc());
+    }
+
+    /** Makes the context from other files from now on. */
+    synchronized void replace(List<Path> newFiles, Source newSource) {
+        files = List.copyOf(newFiles);
+        source = newSource;
+        state = seen();
+        renew();
     }
 
     /** Makes the context again if the files have changed. */

@@ -28,7 +28,6 @@ import java.util.function.Function;
  *     java.io.IOException} when the partition cannot go on without the old one
  * @param defaults settings of a partition until its own are known
  * @param flushMode {@code log.flush}
- * @param flushIntervalMs {@code log.flush.interval.ms}, of use with {@link FlushMode#ASYNC} only
  * @param dynamic the settings that can change, as they are at the start
  * @param retentionCheckMs {@code log.retention.check.interval.ms}
  * @param scrub {@code log.scrub.*}
@@ -48,7 +47,7 @@ public record PartitionHostConfig(
         Function<UUID, CompletableFuture<Void>> renewal,
         LogConfig defaults,
         FlushMode flushMode,
-        long flushIntervalMs,
+
         DynamicHostConfig dynamic,
         long retentionCheckMs,
         ScrubConfig scrub,

@@ -109,7 +109,7 @@ public final class ReplicaHost implements PartitionHost {
                 replicas::values,
                 new ReplicaChores.Pace(
                         config.flushMode(),
-                        config.flushIntervalMs(),
+                        () -> dynamic.flushIntervalMs(),
                         config.retentionCheckMs(),
                         () -> dynamic.cleaner(),
                         config.scrub(),

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +55,7 @@ public final class ReplicaChores implements AutoCloseable {
      */
     public record Pace(
             FlushMode flushMode,
-            long flushIntervalMs,
+            LongSupplier flushIntervalMs,
             long retentionCheckMs,
             Supplier<CleanerConfig> cleaner,
             ScrubConfig scrub,
@@ -76,10 +77,21 @@ public final class ReplicaChores implements AutoCloseable {
         indexRebuild.start();
         scrubber.start();
         if (pace.flushMode() == FlushMode.ASYNC) {
-            every(pace.flushIntervalMs(), () -> replicas.get().forEach(KeptReplica::sync));
+            flushWhenDue(0);
         }
         every(RECOVERY_POINT_MS, () -> replicas.get().forEach(KeptReplica::noteRecoveryPoint));
         every(pace.retentionCheckMs(), () -> replicas.get().forEach(this::retain));
+    }
+
+    /** Syncs all logs once the interval has passed, which is read again each second: it may have been shortened. */
+    private void flushWhenDue(long waitedMs) {
+        long intervalMs = pace.flushIntervalMs().getAsLong();
+        if (waitedMs >= intervalMs) {
+            replicas.get().forEach(KeptReplica::sync);
+        }
+        long sinceMs = waitedMs >= intervalMs ? 0 : waitedMs;
+        long pauseMs = Math.min(intervalMs - sinceMs, 1_000);
+        timer.schedule(() -> flushWhenDue(sinceMs + pauseMs), pauseMs, TimeUnit.MILLISECONDS);
     }
 
     private void every(long ms, Runnable chore) {

@@ -31,7 +31,7 @@ public final class GroupMachine {
      *
      * @param randomIds for member ids that the coordinator hands out
      */
-    public GroupMachine(GroupSettings settings, CommittedOffsets offsets, Supplier<UUID> randomIds) {
+    public GroupMachine(Supplier<GroupSettings> settings, CommittedOffsets offsets, Supplier<UUID> randomIds) {
         this.groups = new Groups(settings, offsets, randomIds);
         this.classic = new ClassicGroups(groups);
         this.consumer = new ConsumerGroups(groups);
@@ -121,10 +121,5 @@ public final class GroupMachine {
     /** All groups, by id. */
     public List<GroupSummary> list() {
         return groups.all().stream().map(Group::summary).toList();
-    }
-
-    /** Changes the settings from now on. */
-    public void settings(GroupSettings changed) {
-        groups.settings(changed);
     }
 }

@@ -14,9 +14,9 @@ final class Groups {
     private final Deadlines deadlines = new Deadlines();
     private final CommittedOffsets offsets;
     private final Supplier<UUID> randomIds;
-    private GroupSettings settings;
+    private final Supplier<GroupSettings> settings;
 
-    Groups(GroupSettings settings, CommittedOffsets offsets, Supplier<UUID> randomIds) {
+    Groups(Supplier<GroupSettings> settings, CommittedOffsets offsets, Supplier<UUID> randomIds) {
         this.settings = settings;
         this.offsets = offsets;
         this.randomIds = randomIds;
@@ -59,10 +59,6 @@ final class Groups {
     }
 
     GroupSettings settings() {
-        return settings;
-    }
-
-    void settings(GroupSettings changed) {
-        settings = changed;
+        return settings.get();
     }
 }

@@ -71,7 +71,7 @@ class ConsumerGroupSimulationTest {
         }
 
         private GroupMachine newMachine() {
-            return new GroupMachine(GroupSettings.DEFAULT, ConsumerRig.NO_OFFSETS, () -> new UUID(5, ids++));
+            return new GroupMachine(() -> GroupSettings.DEFAULT, ConsumerRig.NO_OFFSETS, () -> new UUID(5, ids++));
         }
 
         void run() {

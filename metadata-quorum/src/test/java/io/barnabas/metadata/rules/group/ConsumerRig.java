@@ -79,7 +79,7 @@ final class ConsumerRig {
     }
 
     private GroupMachine newMachine() {
-        return new GroupMachine(settings, NO_OFFSETS, () -> new UUID(77, ids++));
+        return new GroupMachine(() -> settings, NO_OFFSETS, () -> new UUID(77, ids++));
     }
 
     /** Another coordinator takes over, with what was written down. */

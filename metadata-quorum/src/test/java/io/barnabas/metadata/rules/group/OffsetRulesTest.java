@@ -392,7 +392,7 @@ class OffsetRulesTest {
                     new GroupSettings.Offsets(4_096, 60_000, 60_000),
                     GroupSettings.DEFAULT.streams());
             StoredGroups store = new StoredGroups();
-            GroupMachine machine = new GroupMachine(soon, store, UUID::randomUUID);
+            GroupMachine machine = new GroupMachine(() -> soon, store, UUID::randomUUID);
             machine.loaded(0, MetadataImage.EMPTY);
             GroupRequest commit = new GroupRequest.CommitOffsets(
                     "g", "", Optional.empty(), -1, Optional.empty(), List.of(at("t", 0, 1, "")), true);

@@ -239,7 +239,7 @@ final class RandomGroups {
 
     private void load() {
         machine = new GroupMachine(
-                new GroupSettings(
+                () -> new GroupSettings(
                         new GroupSettings.Classic(6_000, 1_800_000, 3_000, Integer.MAX_VALUE),
                         GroupSettings.DEFAULT.consumer(),
                         GroupSettings.DEFAULT.share(),

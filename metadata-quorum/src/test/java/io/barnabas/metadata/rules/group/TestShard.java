@@ -39,14 +39,13 @@ final class TestShard {
 
     /** A new coordinator loads what was committed. */
     void restart() {
-        machine = new GroupMachine(settings, store, () -> new UUID(0, ++randomIds));
+        machine = new GroupMachine(() -> settings, store, () -> new UUID(0, ++randomIds));
         store.memberships().forEach(machine::replay);
         machine.loaded(nowMs, image);
     }
 
     void settings(GroupSettings changed) {
         settings = changed;
-        machine.settings(changed);
     }
 
     /** Sends a request and returns its ticket. */

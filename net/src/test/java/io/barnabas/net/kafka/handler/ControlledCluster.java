@@ -205,4 +205,9 @@ public final class ControlledCluster implements Broker {
     public BrokerSettings settings() {
         return settings;
     }
+
+    @Override
+    public Optional<String> tlsFlaw(String listener, Map<String, String> settings) {
+        return Optional.of("no listener has TLS");
+    }
 }

@@ -209,4 +209,9 @@ public final class FakeBroker implements Broker, AutoCloseable {
         host.close();
         quorum.close();
     }
+
+    @Override
+    public Optional<String> tlsFlaw(String listener, Map<String, String> settings) {
+        return Optional.of("no listener has TLS");
+    }
 }

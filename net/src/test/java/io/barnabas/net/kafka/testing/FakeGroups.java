@@ -53,7 +53,7 @@ public final class FakeGroups implements GroupCoordinator, CommittedOffsets {
     }
 
     private final MetadataQuorum quorum;
-    private final GroupMachine machine = new GroupMachine(SETTINGS, this, UUID::randomUUID);
+    private final GroupMachine machine = new GroupMachine(() -> SETTINGS, this, UUID::randomUUID);
     private final Map<Key, CommittedOffset> offsets = new TreeMap<>(Key.ORDER);
     private final Map<Key, GroupRecord.ShareProgress> progress = new TreeMap<>(Key.ORDER);
     private final Map<Long, CompletableFuture<GroupResponse>> waiting = new HashMap<>();

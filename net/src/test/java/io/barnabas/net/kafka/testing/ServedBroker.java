@@ -8,6 +8,7 @@ import io.barnabas.net.kafka.KafkaListener;
 import io.barnabas.net.kafka.KafkaListenerConfig;
 import io.barnabas.net.kafka.ListenerSecurity;
 import io.barnabas.net.node.KafkaApis;
+import io.barnabas.net.tls.ListenerTls;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -19,6 +20,7 @@ public final class ServedBroker implements AutoCloseable {
     private final FakeBroker broker;
     private final KafkaEventLoops loops = new KafkaEventLoops(THREADS);
     private final KafkaListener listener;
+    private final ListenerSecurity security;
 
     /** Serves the broker with limits that no well-behaved test meets. */
     public ServedBroker(FakeBroker broker) throws IOException {
@@ -49,6 +51,7 @@ public final class ServedBroker implements AutoCloseable {
                         idleTimeout,
                         security),
                 KafkaApis.of(broker, loops.logins()));
+        this.security = security;
         listener.bind();
         listener.open();
         broker.register(FakeBroker.ID, listener.port());
@@ -77,6 +80,7 @@ public final class ServedBroker implements AutoCloseable {
     @Override
     public void close() {
         listener.close();
+        security.tls().ifPresent(ListenerTls::close);
         loops.close();
         int open = broker.partitions().fakes().stream()
                 .mapToInt(FakeReplica::openSlices)

@@ -12,18 +12,22 @@ import io.barnabas.net.access.Access;
 import io.barnabas.net.config.ClientMetricsConfigs;
 import io.barnabas.net.config.DynamicKeys;
 import io.barnabas.net.config.GroupConfigs;
+import io.barnabas.net.config.ListenerKey;
 import io.barnabas.net.config.NodeSettings;
 import io.barnabas.net.config.Setting;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.handler.Proposals;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigResource.Type;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -212,12 +216,13 @@ final class ConfigChanges {
                 node.isPresent() ? new ConfigResource.Node(node.get().id()) : new ConfigResource.AllNodes();
         Map<String, String> present = configsOf(resource);
         NodeSettings here = broker.nodeSettings();
+        Map<String, String> before = new NodeSettings(present, Map.of(), here.file()).inForce();
         return wellFormed(change.apply(present), asked -> {
             Map<String, String> set = new HashMap<>(asked.set());
-            set.entrySet().removeIf(config -> DynamicKeys.isReload(config.getKey(), config.getValue(), here.file()));
-            Map<String, String> after = asked.appliedTo(present);
-            Optional<String> flaw = DynamicKeys.flaw(
-                    set, new NodeSettings(after, node.isPresent() ? here.allNodes() : Map.of(), here.file()));
+            set.entrySet().removeIf(config -> DynamicKeys.isReload(config.getKey(), config.getValue(), before));
+            NodeSettings after = new NodeSettings(
+                    asked.appliedTo(present), node.isPresent() ? here.allNodes() : Map.of(), here.file());
+            Optional<String> flaw = DynamicKeys.flaw(set, after);
             if (flaw.isPresent()) {
                 return done(Errors.INVALID_REQUEST, flaw.get());
             }
@@ -227,12 +232,43 @@ final class ConfigChanges {
             }
             // Earlier releases know this one setting, and compare its text.
             DynamicKeys.DRAINED.find(set).ifPresent(drained -> set.put(NodeOverrides.DRAINED, drained.toString()));
-            MetadataCommand command =
-                    new MetadataCommand.AlterConfigs(resource, set, known(asked.unset(), DynamicKeys.all()));
-            return Set.of(NodeOverrides.DRAINED).containsAll(set.keySet())
-                    ? propose(command, validateOnly)
-                    : proposeAfterUpgrade(command, validateOnly);
+            MetadataCommand.AlterConfigs command = new MetadataCommand.AlterConfigs(
+                    resource,
+                    set,
+                    asked.unset().stream().filter(DynamicKeys::contains).toList());
+            return tlsFlaw(command, after)
+                    .thenCompose(unusable -> unusable.map(reason -> done(Errors.INVALID_REQUEST, reason))
+                            .orElseGet(() -> Set.of(NodeOverrides.DRAINED).containsAll(set.keySet())
+                                    ? propose(command, validateOnly)
+                                    : proposeAfterUpgrade(command, validateOnly)));
         });
+    }
+
+    /** Loads the stores of the listeners whose settings change, and returns why one cannot be used. */
+    private CompletableFuture<Optional<String>> tlsFlaw(MetadataCommand.AlterConfigs change, NodeSettings after) {
+        // Removing all of a listener's settings needs no check, since the node has started with those of its file.
+        Set<String> listeners = listenersOf(change.unset());
+        listeners.retainAll(listenersOf(after.own().keySet()));
+        listeners.addAll(listenersOf(change.set().keySet()));
+        if (listeners.isEmpty()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        if (!change.resource().equals(new ConfigResource.Node(broker.nodeId()))) {
+            return CompletableFuture.completedFuture(
+                    Optional.of("the stores of a listener are files of one node: name that node, and ask it itself"));
+        }
+        return CompletableFuture.supplyAsync(
+                () -> listeners.stream()
+                        .flatMap(listener -> broker.tlsFlaw(listener, after.inForce()).stream())
+                        .findFirst(),
+                Thread::startVirtualThread);
+    }
+
+    private static Set<String> listenersOf(Collection<String> keys) {
+        return keys.stream()
+                .flatMap(key -> ListenerKey.parse(key).stream())
+                .map(ListenerKey::listener)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private CompletableFuture<Result> applyToLoggers(

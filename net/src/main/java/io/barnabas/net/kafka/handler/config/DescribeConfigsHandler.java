@@ -8,6 +8,7 @@ import io.barnabas.net.access.Access;
 import io.barnabas.net.config.ClientMetricsConfigs;
 import io.barnabas.net.config.DynamicKeys;
 import io.barnabas.net.config.GroupConfigs;
+import io.barnabas.net.config.ListenerKey;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.NodeSettings;
 import io.barnabas.net.config.Setting;
@@ -185,6 +186,7 @@ public final class DescribeConfigsHandler
         settings.keySet().retainAll(values.keySet());
         if (!isDefault) {
             settings.putAll(NodeKeys.all());
+            settings.putAll(ListenerKey.among(values.keySet()));
         }
         wanted(resource, settings).forEach((name, setting) -> {
             List<Setting.Source> sources = setting.sources(node);
@@ -194,7 +196,7 @@ public final class DescribeConfigsHandler
                                     setting,
                                     isDefault ? sources.subList(0, 1) : sources,
                                     () -> setting.text(values, Map.of()))
-                            .setReadOnly(!DynamicKeys.all().containsKey(name)));
+                            .setReadOnly(!DynamicKeys.contains(name)));
         });
         return result;
     }
