@@ -150,7 +150,6 @@ public record NodeConfig(
      */
     public record Log(
             FlushMode flush,
-
             int maxMessageBytes,
             Duration retentionCheck,
             ScrubConfig scrub,

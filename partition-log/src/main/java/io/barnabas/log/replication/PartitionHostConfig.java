@@ -47,7 +47,6 @@ public record PartitionHostConfig(
         Function<UUID, CompletableFuture<Void>> renewal,
         LogConfig defaults,
         FlushMode flushMode,
-
         DynamicHostConfig dynamic,
         long retentionCheckMs,
         ScrubConfig scrub,
