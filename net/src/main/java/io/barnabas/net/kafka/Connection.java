@@ -110,7 +110,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.frames = frames;
         this.decoder = new RequestDecoder(apis, memory.forOneRequest());
         this.throttle = new Throttle(config.security().quotas(), login);
-        this.turns = new Turns(longWork);
+        this.turns = new Turns(longWork, throttle::answered);
     }
 
     /** Returns the longest request that an authenticated client may send. */
@@ -244,7 +244,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         pendingBytes -= request.sizeInBytes();
-        int silentMs = throttle.answered(request, body);
+        int silentMs = body instanceof WrittenMessage written ? written.throttleMs() : throttle.answered(request, body);
         if (silentMs > 0) {
             silence(channel, silentMs);
         }

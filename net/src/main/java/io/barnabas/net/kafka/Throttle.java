@@ -60,7 +60,7 @@ final class Throttle {
     }
 
     /**
-     * Counts a request that is answered.
+     * Counts a request that is answered; for a long request on the thread that encodes its response.
      *
      * @param body the response, in which the throttle time is set; null when there is none
      * @return for how many milliseconds the client is throttled
@@ -80,7 +80,6 @@ final class Throttle {
                     .sum();
             silentMs = Math.max(silentMs, use(request, QuotaKey.CONSUMED, consumed));
         } else if (MUTATING.contains(request.api().key())) {
-            // These responses are encoded already, with the time that their handlers have set.
             silentMs = Math.max(silentMs, mutations.throttleMs());
         }
         int told = (int) Math.min(silentMs, Integer.MAX_VALUE);

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,12 +22,17 @@ final class Turns {
     private static final Logger LOG = LoggerFactory.getLogger(Turns.class);
 
     private final Executor threads;
+    private final ToIntBiFunction<Request, ApiMessage> throttle;
     private final Deque<Turn> waiting = new ArrayDeque<>();
     private boolean busy;
 
-    /** @param threads the threads for long requests */
-    Turns(Executor threads) {
+    /**
+     * @param threads the threads for long requests
+     * @param throttle counts a long request, sets the throttle time in its response before that is encoded, and returns it
+     */
+    Turns(Executor threads, ToIntBiFunction<Request, ApiMessage> throttle) {
         this.threads = threads;
+        this.throttle = throttle;
     }
 
     /** Whether the request may be handled on the event loop, now. */
@@ -59,13 +65,18 @@ final class Turns {
         busy = true;
         try {
             threads.execute(() -> {
-                turn.handle(stage -> stage.thenApplyAsync(
-                        body -> body == null ? null : WrittenMessage.of(body, turn.request.version()), threads));
+                turn.handle(stage ->
+                        stage.thenApplyAsync(body -> body == null ? null : encode(turn.request, body), threads));
                 goOn(eventLoop);
             });
         } catch (RejectedExecutionException e) {
             turn.answer.completeExceptionally(new DropConnectionException("the node stops"));
         }
+    }
+
+    private ApiMessage encode(Request request, ApiMessage body) {
+        int throttleMs = throttle.applyAsInt(request, body);
+        return WrittenMessage.of(body, request.version(), throttleMs);
     }
 
     private void goOn(Executor eventLoop) {

@@ -11,15 +11,20 @@ import org.apache.kafka.common.protocol.Readable;
 import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/** A response that is encoded already, so that the event loop only has to copy its bytes. */
-record WrittenMessage(short apiKey, short version, ByteBuffer bytes) implements ApiMessage {
+/**
+ * A response that is encoded already, so that the event loop only has to copy its bytes.
+ *
+ * @param throttleMs for how long the client is throttled; the bytes tell it so
+ */
+record WrittenMessage(short apiKey, short version, ByteBuffer bytes, int throttleMs) implements ApiMessage {
 
     /** Encodes a response in that version. */
-    static WrittenMessage of(ApiMessage body, short version) {
+    static WrittenMessage of(ApiMessage body, short version, int throttleMs) {
         return new WrittenMessage(
                 body.apiKey(),
                 version,
-                MessageUtil.toByteBufferAccessor(body, version).buffer());
+                MessageUtil.toByteBufferAccessor(body, version).buffer(),
+                throttleMs);
     }
 
     @Override

@@ -28,7 +28,7 @@ class TurnsTest {
     private static final HeldMemory MEMORY = new HeldMemory(new MemoryShare("tests", 1), 0);
 
     private final Queue<Runnable> elsewhere = new ArrayDeque<>();
-    private final Turns turns = new Turns(elsewhere::add);
+    private final Turns turns = new Turns(elsewhere::add, (request, body) -> 0);
     private final List<String> handled = new ArrayList<>();
 
     private static Request request(boolean isLong) {

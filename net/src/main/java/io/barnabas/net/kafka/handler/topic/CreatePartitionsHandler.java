@@ -63,8 +63,7 @@ public final class CreatePartitionsHandler
             }
         }
         return CompletableFuture.allOf(growths.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        done -> response.setThrottleTimeMs(context.mutations().throttleMs()));
+                .thenApply(done -> response);
     }
 
     private CompletableFuture<?> grow(

@@ -78,8 +78,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             }
         }
         return CompletableFuture.allOf(creations.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        done -> response.setThrottleTimeMs(context.mutations().throttleMs()));
+                .thenApply(done -> response);
     }
 
     private CompletableFuture<?> create(

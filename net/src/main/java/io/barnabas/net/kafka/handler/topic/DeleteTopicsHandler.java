@@ -78,7 +78,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
                 .thenApply(done -> {
                     DeleteTopicsResponseData response = new DeleteTopicsResponseData();
                     deletions.forEach(deletion -> response.responses().add(deletion.join()));
-                    return response.setThrottleTimeMs(context.mutations().throttleMs());
+                    return response;
                 });
     }
 

@@ -22,6 +22,8 @@ import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -35,9 +37,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The quota controller_mutation_rate, on a real node with the stock client. */
+/** The quotas of administrators' requests, on a real node with the stock client. */
 @Timeout(120)
-class MutationQuotaTest {
+class AdminQuotasTest {
 
     /** A rate at which one partition is a debt for far longer than the test. */
     private static final double SLOW = 0.001;
@@ -95,8 +97,7 @@ class MutationQuotaTest {
     @Test
     void automaticCreationCountsAndOldClientsAreOnlyThrottled() throws Exception {
         limit(null, SLOW);
-        try (KafkaSocket socket =
-                new KafkaSocket(nodes.config(1).listeners().getFirst().address().port())) {
+        try (KafkaSocket socket = new KafkaSocket(port())) {
             MetadataRequestData both = new MetadataRequest.Builder(List.of("auto-1", "auto-2"), true)
                     .build()
                     .data();
@@ -113,6 +114,23 @@ class MutationQuotaTest {
         } finally {
             limit(null, 1e9);
         }
+    }
+
+    @Test
+    void theResponseToALongRequestTellsTheThrottleTimeOfRequestPercentage() throws Exception {
+        limit("busy", "request_percentage", 1e-6);
+        await().untilAsserted(() -> {
+            try (KafkaSocket socket = new KafkaSocket(port())) {
+                socket.sendRaw(KafkaSocket.frame(ApiKeys.LIST_GROUPS, 5, 1, "busy", new ListGroupsRequestData()));
+                assertThat(socket.receive(ApiKeys.LIST_GROUPS, 5, 1, ListGroupsResponseData.class)
+                                .throttleTimeMs())
+                        .isPositive();
+            }
+        });
+    }
+
+    private static int port() {
+        return nodes.config(1).listeners().getFirst().address().port();
     }
 
     private static void isThrottled(Function<Admin, KafkaFuture<?>> call) {
@@ -132,11 +150,15 @@ class MutationQuotaTest {
         return new NewTopic(name, partitions, (short) 1);
     }
 
-    /** Sets the quota of a client id; null stands for all that have none. */
-    private static void limit(String clientId, double rate) throws Exception {
+    private static void limit(String clientId, double mutationRate) throws Exception {
+        limit(clientId, "controller_mutation_rate", mutationRate);
+    }
+
+    /** Sets a quota of a client id; null stands for all that have none. */
+    private static void limit(String clientId, String quota, double rate) throws Exception {
         ClientQuotaAlteration change = new ClientQuotaAlteration(
                 new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.CLIENT_ID, clientId)),
-                List.of(new ClientQuotaAlteration.Op("controller_mutation_rate", rate)));
+                List.of(new ClientQuotaAlteration.Op(quota, rate)));
         as("other", admin -> admin.alterClientQuotas(List.of(change)).all());
     }
 
