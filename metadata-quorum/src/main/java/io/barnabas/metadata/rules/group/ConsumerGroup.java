@@ -159,16 +159,21 @@ final class ConsumerGroup implements Group {
         return owners.heldByOther(memberId, topic, partition);
     }
 
+    /** Returns the assignment that {@link #reconcile} would give the member. */
+    MemberAssignment<UUID> nextAssignment(ConsumerMember member, MemberReconciliation.Said<UUID> said, Turn turn) {
+        MemberReconciliation<UUID> reconciliation = new MemberReconciliation<>(
+                assignmentEpoch(),
+                target(member.id()),
+                target.topicIds(member, turn.image()),
+                (topic, partition) -> heldByOther(member.id(), topic, partition),
+                said);
+        return reconciliation.step(member.assignment());
+    }
+
     /** Takes a member one step towards its target, after {@link ConsumerTarget#renew}. */
     ConsumerMember reconcile(String memberId, MemberReconciliation.Said<UUID> said, Turn turn) {
         ConsumerMember before = member(memberId).orElseThrow();
-        MemberReconciliation<UUID> reconciliation = new MemberReconciliation<>(
-                assignmentEpoch(),
-                target(memberId),
-                target.topicIds(before, turn.image()),
-                (topic, partition) -> heldByOther(memberId, topic, partition),
-                said);
-        ConsumerMember after = before.with(reconciliation.step(before.assignment()));
+        ConsumerMember after = before.with(nextAssignment(before, said, turn));
         if (after.equals(before)) {
             return before;
         }

@@ -96,7 +96,7 @@ final class ConsumerHeartbeats {
             group.targets().watch(turn);
         }
         group.targets().renewIfDue(turn);
-        ConsumerMember after = group.reconcile(memberId, new Said<>(request.owned(), joins(request)), turn);
+        ConsumerMember after = reconcile(group, group.member(memberId).orElseThrow(), request, turn);
         group.heardOf(after, turn);
         boolean everything = joins(request) || tellsEverything(request);
         boolean tell = everything || !after.assigned().equals(before.assigned());
@@ -107,6 +107,27 @@ final class ConsumerHeartbeats {
                         after.epoch(),
                         group.settings(turn).heartbeatIntervalMs(),
                         tell ? Optional.of(after.assigned()) : Optional.empty()));
+    }
+
+    /** Takes the member one step towards its target, unless it first has to hear of partitions from a lost answer. */
+    private static ConsumerMember reconcile(
+            ConsumerGroup group, ConsumerMember member, ConsumerHeartbeat request, Turn turn) {
+        Said<UUID> said = new Said<>(request.owned(), joins(request));
+        if (!joins(request) && tellsEverything(request)) {
+            MemberAssignment<UUID> next = group.nextAssignment(member, said, turn);
+            // A client may send all fields in every heartbeat, and never take the partitions of a deleted topic.
+            boolean mayHaveMissed = request.memberEpoch() != member.epoch()
+                    || turn.image()
+                            .topicNames()
+                            .keySet()
+                            .containsAll(next.revoking().keySet());
+            if (mayHaveMissed
+                    && member.assignment()
+                            .revokesUnnoticed(next, request.owned().orElseThrow())) {
+                return member;
+            }
+        }
+        return group.reconcile(member.id(), said, turn);
     }
 
     /**

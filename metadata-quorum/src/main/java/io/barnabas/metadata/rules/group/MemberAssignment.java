@@ -113,6 +113,14 @@ record MemberAssignment<K>(
         return state == State.STABLE && epoch == assignmentEpoch;
     }
 
+    /**
+     * Whether the next assignment revokes only partitions that the member does not own. If it has missed the answer that gave
+     * them, it sees no change, and clients confirm only changes: the revocation would wait for the rebalance timeout.
+     */
+    boolean revokesUnnoticed(MemberAssignment<K> next, Map<K, Set<Integer>> owned) {
+        return !next.revoking.isEmpty() && !next.revoking.equals(revoking) && owned.equals(next.assigned);
+    }
+
     /** Whether the member may be using the partition. */
     boolean holds(K topic, int partition) {
         return PartitionSets.contains(assigned, topic, partition) || PartitionSets.contains(revoking, topic, partition);

@@ -84,11 +84,10 @@ record StreamsMember(
                                 owned.map(tasks -> PartitionSets.union(tasks, switched(tasks, false))), joins))
                 .step(assignment);
         Map<TaskRole, Set<Integer>> assigned = PartitionSets.without(next.assigned(), switched(next.assigned(), true));
-        if (assignment.revoking().isEmpty() && !next.revoking().isEmpty() && owned.equals(Optional.of(assigned))) {
-            // The member may have missed that it got these tasks. It hears that first, since it confirms only changes.
-            return this;
-        }
-        return with(next.changed(next.epoch(), next.previousEpoch(), next.state(), assigned, next.revoking()));
+        MemberAssignment<TaskRole> after =
+                next.changed(next.epoch(), next.previousEpoch(), next.state(), assigned, next.revoking());
+        // The member may have missed that it got the revoked tasks, and then hears that first.
+        return owned.isPresent() && assignment.revokesUnnoticed(after, owned.get()) ? this : with(after);
     }
 
     /** Whether another member keeps this one from a task: it is active once in the group, and open once in a process. */

@@ -117,6 +117,54 @@ class ConsumerGroupTest {
     }
 
     @Test
+    void aMemberHearsOfPartitionsFromALostAnswerBeforeTheyAreRevoked() {
+        UUID topic = rig.topic("t", 1);
+        rig.beat("a").joining("t").done();
+        rig.topic("t", 2);
+        var lost = rig.beat("a").epoch(2).owning(topic, 0).done();
+        assertThat(lost.assignment()).contains(Map.of(topic, set(0, 1)));
+        rig.beat("b").joining("t").done();
+
+        var repeated = rig.beat("a").epoch(2).resending("t").owning(topic, 0).done();
+        assertThat(repeated.assignment())
+                .as("told of partition 0 alone, it would see no change and confirm nothing")
+                .contains(Map.of(topic, set(0, 1)));
+        assertThat(rig.beat("b").epoch(4).done().assignment()).isEmpty();
+
+        assertThat(rig.beat("a").epoch(3).owning(topic, 0, 1).done().assignment())
+                .contains(Map.of(topic, set(0)));
+        rig.beat("a").epoch(3).owning(topic, 0).done();
+        assertThat(rig.beat("b").epoch(4).done().assignment()).contains(Map.of(topic, set(1)));
+        assertThat(rig.state()).isEqualTo("Stable");
+    }
+
+    @Test
+    void aLostAnswerWithoutANewEpochIsRepeatedToo() {
+        UUID topic = rig.topic("t", 2);
+        rig.beat("a").joining("t").done();
+        rig.beat("b").joining("t").done();
+        rig.beat("a").epoch(2).done();
+        rig.beat("a").epoch(2).owning(topic, 0).done();
+        var lost = rig.beat("b").epoch(3).done();
+        assertThat(lost.memberEpoch()).isEqualTo(3);
+        assertThat(lost.assignment()).contains(Map.of(topic, set(1)));
+
+        assertThat(rig.beat("b").epoch(3).resending().owning(null).done().assignment())
+                .as("although it has unsubscribed meanwhile")
+                .contains(Map.of(topic, set(1)));
+        assertThat(rig.beat("b").epoch(3).owning(topic, 1).done().assignment()).contains(Map.of());
+    }
+
+    @Test
+    void partitionsOfADeletedTopicAreRevokedFromAMemberThatNeverTookThem() {
+        rig.topic("t", 1);
+        rig.beat("a").joining("t").done();
+        rig.deleteTopic("t");
+        assertThat(rig.beat("a").epoch(2).resending("t").owning(null).done().assignment())
+                .contains(Map.of());
+    }
+
+    @Test
     void aMemberThatLeavesFreesItsPartitions() {
         UUID topic = rig.topic("t", 2);
         rig.beat("a").joining("t").done();

@@ -199,6 +199,11 @@ final class ConsumerRig {
             return this;
         }
 
+        /** With the fields that a client sends again after a failed heartbeat. */
+        Beat resending(String... subscribed) {
+            return rebalanceTimeout(60_000).topics(subscribed);
+        }
+
         Beat epoch(int given) {
             epoch = given;
             return this;
