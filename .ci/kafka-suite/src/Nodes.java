@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Properties;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -24,7 +25,12 @@ final class Nodes {
 
     enum Product {
         BARNABAS,
-        KAFKA
+        KAFKA;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);

@@ -24,6 +24,9 @@ public final class Suite {
 
     private static final PrintStream SHELL = System.out;
 
+    /** The counts of one product's run. Failures are either known differences or unexpected. */
+    private record Result(Nodes.Product product, int passed, int passedAtSecondTry, int known, int unexpected) {}
+
     private final Launcher launcher = LauncherFactory.create();
     private final Nodes.Product product;
     private final Path logs;
@@ -43,7 +46,9 @@ public final class Suite {
         Path work = Path.of(arguments[1]);
         System.setProperty("suite.log", work.resolve("logs/clients.log").toString());
         List<String> names = new ArrayList<>(List.of(arguments).subList(2, arguments.length));
-        Nodes.Product product = names.remove("--kafka") ? Nodes.Product.KAFKA : Nodes.Product.BARNABAS;
+        Nodes.Product single = names.remove("--kafka") ? Nodes.Product.KAFKA : Nodes.Product.BARNABAS;
+        List<Nodes.Product> products =
+                names.remove("--both") ? List.of(Nodes.Product.KAFKA, Nodes.Product.BARNABAS) : List.of(single);
         boolean withDifferences = names.remove("--differences");
         int turnAt = names.indexOf("--turn");
         int turn = names.remove("--turn") ? Integer.parseInt(names.remove(turnAt)) : 0;
@@ -63,8 +68,15 @@ public final class Suite {
         Runtime.getRuntime().addShutdownHook(new Thread(Suite::killChildren));
         int code = 1;
         try {
-            Suite suite = new Suite(product, work.resolve("logs"), differences);
-            code = suite.run(tests, turnAt < 0 ? Instant.MAX : Instant.now().plus(TURN)) ? 0 : 1;
+            List<Result> results = new ArrayList<>();
+            for (Nodes.Product product : products) {
+                Path logs = Files.createDirectories(work.resolve("logs").resolve(product.toString()));
+                Instant deadline = turnAt < 0 ? Instant.MAX : Instant.now().plus(TURN);
+                results.add(new Suite(product, logs, differences).run(tests, deadline));
+            }
+            print(results);
+            // Beside Barnabas, Kafka is only counted.
+            code = results.getLast().unexpected() == 0 ? 0 : 1;
         } catch (Exception e) {
             e.printStackTrace(SHELL);
         } finally {
@@ -74,13 +86,29 @@ public final class Suite {
         }
     }
 
+    private static void print(List<Result> results) {
+        String row = "%-8s  %6s  %11s  %6s  %17s%n";
+        SHELL.printf(row, "against", "passed", "at 2nd try", "failed", "known differences");
+        for (Result result : results) {
+            SHELL.printf(
+                    row,
+                    result.product(),
+                    result.passed(),
+                    result.passedAtSecondTry(),
+                    result.known() + result.unexpected(),
+                    result.known());
+        }
+    }
+
     private static void killChildren() {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
     }
 
-    /** Runs tests until the deadline; returns whether all failures are known differences. */
-    private boolean run(List<KafkaTest> tests, Instant deadline) throws Exception {
+    /** Runs tests until the deadline. */
+    private Result run(List<KafkaTest> tests, Instant deadline) throws Exception {
+        SHELL.println("kafka-suite: against " + product);
         int passed = 0;
+        int passedAtSecondTry = 0;
         int known = 0;
         int unexpected = 0;
         for (KafkaTest test : tests) {
@@ -95,6 +123,9 @@ public final class Suite {
                 SHELL.println("once more on a new cluster: " + test.name() + ": " + summary(failure.get()));
                 stopNodes();
                 failure = run(test);
+                if (failure.isEmpty()) {
+                    passedAtSecondTry++;
+                }
             }
             String result;
             if (failure.isEmpty()) {
@@ -115,10 +146,7 @@ public final class Suite {
                     failure.map(Suite::summary).orElse(""));
         }
         stopNodes();
-        SHELL.printf(
-                "kafka-suite: %d passed, %d failed (%d of them known differences)%n",
-                passed, known + unexpected, known);
-        return unexpected == 0;
+        return new Result(product, passed, passedAtSecondTry, known, unexpected);
     }
 
     private Optional<Throwable> run(KafkaTest test) throws Exception {
