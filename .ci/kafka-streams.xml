@@ -15,5 +15,11 @@
       <artifactId>kafka-streams</artifactId>
       <version>${kafka-clients.version}</version>
     </dependency>
+    <!-- Shows what an instance logs. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <version>${slf4j.version}</version>
+    </dependency>
   </dependencies>
 </project>
