@@ -1,0 +1,48 @@
+package io.barnabas.net.schema.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A valid schema with its references resolved. Immutable and safe for several threads; never touches files or the network.
+ *
+ * <p>A <i>payload</i> is a record's key or value without the magic byte and the schema id. With Protobuf it begins with the
+ * message indexes.
+ */
+public interface ParsedSchema {
+    /** The canonical text, which the registry stores and compares: the same for texts that differ only in layout. */
+    String text();
+
+    /** The text for {@code normalize=true}: the same also for texts that differ in an order that has no meaning. */
+    String normalizedText();
+
+    /** Returns the text in a {@code format} of the API, such as {@code serialized}; {@link #text} for an unknown one. */
+    default String text(String format) {
+        return text();
+    }
+
+    /**
+     * Returns why this schema cannot read all that was written with another one of the same type: one sentence for each
+     * cause, with its path. Empty when it can. A change that cannot be checked is a cause too, and says "not checked".
+     */
+    List<String> incompatibilities(ParsedSchema writer);
+
+    /**
+     * The full names of the types that a record may have, as RecordNameStrategy uses them for subjects: Avro's name,
+     * Protobuf's messages, the title of a JSON Schema.
+     */
+    List<String> recordNames();
+
+    /** Decodes a payload, without moving the buffer's position. Time and memory are bounded by the payload's size. */
+    JsonNode decode(ByteBuffer payload) throws SchemaException;
+
+    /**
+     * Encodes a payload from JSON as {@link #decode} returns it.
+     *
+     * @param message the Protobuf message; empty for the first one, and with other types
+     * @throws SchemaException names the field that does not fit
+     */
+    byte[] encode(JsonNode json, Optional<String> message) throws SchemaException;
+}
