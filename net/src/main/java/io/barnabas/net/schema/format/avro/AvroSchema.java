@@ -1,0 +1,68 @@
+package io.barnabas.net.schema.format.avro;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.net.schema.format.ParsedSchema;
+import io.barnabas.net.schema.format.SchemaException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.apache.avro.Schema;
+
+/** A parsed Avro schema with its texts. */
+final class AvroSchema implements ParsedSchema {
+    private final Schema schema;
+    private final String text;
+    private final String normalizedText;
+
+    // Only this deprecated method prints referenced types as names.
+    @SuppressWarnings("deprecation")
+    AvroSchema(Schema schema, List<Schema> referenced) throws JsonProcessingException {
+        this.schema = schema;
+        this.text = schema.toString(referenced, false);
+        String normalized = Normalizer.normalize(schema, text);
+        this.normalizedText = normalized.equals(text) ? text : normalized;
+    }
+
+    @Override
+    public String text() {
+        return text;
+    }
+
+    @Override
+    public String normalizedText() {
+        return normalizedText;
+    }
+
+    @Override
+    public String text(String format) {
+        return format.equalsIgnoreCase("resolved") ? schema.toString() : text;
+    }
+
+    @Override
+    public List<String> incompatibilities(ParsedSchema writer) {
+        return writer instanceof AvroSchema other
+                ? Compatibility.check(schema, other.schema)
+                : List.of("The writer's schema is not an Avro schema");
+    }
+
+    /** A union at the top stands for a topic with several types of records, and has the names of them all. */
+    @Override
+    public List<String> recordNames() {
+        return (schema.isUnion() ? schema.getTypes() : List.of(schema))
+                .stream()
+                        .filter(type -> type.getType() == Schema.Type.RECORD)
+                        .map(Schema::getFullName)
+                        .toList();
+    }
+
+    @Override
+    public JsonNode decode(ByteBuffer payload) throws SchemaException {
+        return PayloadDecoder.decode(schema, payload);
+    }
+
+    @Override
+    public byte[] encode(JsonNode json, Optional<String> message) throws SchemaException {
+        return PayloadEncoder.encode(schema, json);
+    }
+}

@@ -1,0 +1,289 @@
+package io.barnabas.net.schema.format.avro;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.net.schema.format.SchemaException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.DateTimeException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.apache.avro.Schema;
+import org.apache.avro.io.Encoder;
+import org.apache.avro.io.EncoderFactory;
+
+/**
+ * The encoder of one JSON value into a payload. A union takes the first branch that the value fits; {@code {"long": 1}}, as in Avro's
+ * JSON encoding, chooses one.
+ */
+final class PayloadEncoder {
+    private static final int MAX_STEPS = 2_000_000;
+    private static final int MAX_BYTES = 32 << 20;
+    private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+
+    private final Output bytes = new Output();
+    private final Encoder out = EncoderFactory.get().directBinaryEncoder(bytes, null);
+    private final IdentityHashMap<Schema.Field, Optional<JsonNode>> defaults = new IdentityHashMap<>();
+    private long steps;
+    private boolean inDefault;
+
+    private PayloadEncoder() {}
+
+    static byte[] encode(Schema schema, JsonNode json) throws SchemaException {
+        PayloadEncoder encoder = new PayloadEncoder();
+        try {
+            encoder.value(schema, json, Path.ROOT);
+        } catch (Mismatch e) {
+            throw new SchemaException(e.path + ": " + e.reason.get(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return encoder.bytes.toByteArray();
+    }
+
+    private void value(Schema type, JsonNode json, Path path) throws IOException, Mismatch, SchemaException {
+        if (path.depth() > PayloadDecoder.MAX_DEPTH) {
+            throw new SchemaException(
+                    path + ": the record is nested more than " + PayloadDecoder.MAX_DEPTH + " levels deep");
+        }
+        steps += 1 + (json.isTextual() ? json.textValue().length() / 256 : 0);
+        if (steps > MAX_STEPS || bytes.size() > MAX_BYTES) {
+            throw new SchemaException(path + ": the record is too large, or fits too many branches of its unions");
+        }
+        boolean fits;
+        try {
+            fits = switch (type.getType()) {
+                case UNION -> union(type, json, path);
+                case RECORD -> json.isObject() && fields(type, json, path);
+                case ARRAY -> json.isArray() && array(type, json, path);
+                case MAP -> json.isObject() && map(type, json, path);
+                case BYTES, FIXED -> binary(type, json, path);
+                default -> scalar(type, json);
+            };
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
+            fits = false;
+        }
+        if (!fits) {
+            throw new Mismatch(path, () -> "expected " + LogicalValues.form(type) + ", found " + Excerpt.of(json));
+        }
+    }
+
+    private boolean scalar(Schema type, JsonNode json) throws IOException {
+        switch (type.getType()) {
+            case BOOLEAN -> {
+                out.writeBoolean(json.booleanValue());
+                return json.isBoolean();
+            }
+            case INT -> out.writeInt(Math.toIntExact(integer(type, json)));
+            case LONG -> out.writeLong(integer(type, json));
+            case FLOAT -> {
+                double value = real(json);
+                out.writeFloat((float) value);
+                return Float.isFinite((float) value) == Double.isFinite(value);
+            }
+            case DOUBLE -> out.writeDouble(real(json));
+            case STRING -> {
+                if (json.isTextual() && !inDefault && LogicalValues.name(type).equals("uuid")) {
+                    LogicalValues.parseUuid(json.textValue());
+                }
+                out.writeString(json.asText());
+                return json.isTextual();
+            }
+            case ENUM -> {
+                if (!json.isTextual() || !type.hasEnumSymbol(json.textValue())) {
+                    return false;
+                }
+                out.writeEnum(type.getEnumOrdinal(json.textValue()));
+            }
+            default -> {
+                return json.isNull();
+            }
+        }
+        return true;
+    }
+
+    private static long integer(Schema type, JsonNode json) {
+        // Past 2^53 a double has lost digits that the text had.
+        if (json.isIntegralNumber() || json.isBigDecimal() || (json.isNumber() && Math.abs(json.asDouble()) < 0x1p53)) {
+            return json.decimalValue().longValueExact();
+        }
+        return LogicalValues.parseNumber(type, json.asText());
+    }
+
+    private static double real(JsonNode json) {
+        if (!json.isNumber() && !NOT_FINITE.contains(json.asText())) {
+            throw new IllegalArgumentException("Not a number");
+        }
+        return json.isNumber() ? json.doubleValue() : Double.parseDouble(json.asText());
+    }
+
+    private boolean binary(Schema type, JsonNode json, Path path) throws IOException {
+        String logical = LogicalValues.name(type);
+        byte[] value;
+        if (json.isBinary()) {
+            value = json.binaryValue();
+        } else if (json.isTextual() && logical.isEmpty()) {
+            value = Base64.getDecoder().decode(json.textValue());
+        } else if (json.isTextual() || json.isNumber()) {
+            value = LogicalValues.parseBytes(type, json.asText());
+        } else {
+            return false;
+        }
+        if (type.getType() == Schema.Type.BYTES && path.depth() > 0) {
+            // Confluent's serializers write bytes at the top without a length.
+            out.writeLong(value.length);
+        }
+        out.writeFixed(value);
+        return type.getType() == Schema.Type.BYTES || value.length == type.getFixedSize();
+    }
+
+    private boolean fields(Schema type, JsonNode json, Path path) throws IOException, Mismatch, SchemaException {
+        for (Map.Entry<String, JsonNode> member : json.properties()) {
+            steps++;
+            if (type.getField(member.getKey()) == null) {
+                throw new Mismatch(path.field(member.getKey()), () -> Excerpt.of(type) + " has no such field");
+            }
+        }
+        for (Schema.Field field : type.getFields()) {
+            JsonNode member = json.get(field.name());
+            if (member != null) {
+                value(field.schema(), member, path.field(field.name()));
+            } else {
+                defaultOf(field, path.field(field.name()));
+            }
+        }
+        return true;
+    }
+
+    private void defaultOf(Schema.Field field, Path path) throws IOException, Mismatch, SchemaException {
+        if (!field.hasDefaultValue()) {
+            throw new Mismatch(path, () -> "the field is missing and has no default");
+        }
+        Supplier<String> invalid = () -> "the field is missing, and its default does not fit its type";
+        boolean outer = inDefault;
+        inDefault = true;
+        try {
+            JsonNode value =
+                    defaults.computeIfAbsent(field, Defaults::value).orElseThrow(() -> new Mismatch(path, invalid));
+            value(field.schema(), value, path);
+        } catch (Mismatch e) {
+            throw new Mismatch(path, invalid);
+        } finally {
+            inDefault = outer;
+        }
+    }
+
+    private boolean array(Schema type, JsonNode json, Path path) throws IOException, Mismatch, SchemaException {
+        beginBlock(json);
+        for (int i = 0; i < json.size(); i++) {
+            value(type.getElementType(), json.get(i), path.item(i));
+        }
+        out.writeLong(0);
+        return true;
+    }
+
+    private boolean map(Schema type, JsonNode json, Path path) throws IOException, Mismatch, SchemaException {
+        beginBlock(json);
+        for (Map.Entry<String, JsonNode> member : json.properties()) {
+            out.writeString(member.getKey());
+            value(type.getValueType(), member.getValue(), path.field(member.getKey()));
+        }
+        out.writeLong(0);
+        return true;
+    }
+
+    private void beginBlock(JsonNode items) throws IOException {
+        if (!items.isEmpty()) {
+            out.writeLong(items.size());
+        }
+    }
+
+    private boolean union(Schema type, JsonNode json, Path path) throws IOException, Mismatch, SchemaException {
+        int start = bytes.size();
+        Mismatch nearest = null;
+        int candidates = 0;
+        for (Attempt attempt : attempts(type, json)) {
+            Schema branch = type.getTypes().get(attempt.index());
+            try {
+                out.writeIndex(attempt.index());
+                value(branch, attempt.value(), path.branch());
+                return true;
+            } catch (Mismatch e) {
+                bytes.truncate(start);
+                if (attempt.named()) {
+                    nearest = e;
+                    candidates = 1;
+                } else if (branch.getType() != Schema.Type.NULL) {
+                    nearest = nearest == null || e.path.depth() > nearest.path.depth() ? e : nearest;
+                    candidates++;
+                }
+            }
+        }
+        if (nearest != null && (candidates == 1 || nearest.path.depth() > path.depth() + 1)) {
+            throw nearest;
+        }
+        return false;
+    }
+
+    /** The plain value comes first, since that is what the decoder returns: a map may have the key "string". */
+    private List<Attempt> attempts(Schema union, JsonNode json) {
+        List<Schema> branches = union.getTypes();
+        steps += branches.size() / 8;
+        List<Attempt> attempts = new ArrayList<>();
+        IntStream.range(0, branches.size()).forEach(i -> attempts.add(new Attempt(i, json, false)));
+        if (json.isNumber() && !inDefault) {
+            attempts.sort(Comparator.comparing(attempt -> changesNumber(branches.get(attempt.index()), json)));
+        }
+        if (json.isObject() && json.size() == 1) {
+            String name = json.fieldNames().next();
+            for (int i = 0; i < branches.size(); i++) {
+                if (name.equals(branches.get(i).getFullName())
+                        || name.equals(branches.get(i).getName())) {
+                    attempts.add(new Attempt(i, json.get(name), true));
+                }
+            }
+        }
+        return attempts;
+    }
+
+    /** Whether the number would be decoded as a text or with fewer digits. */
+    private static boolean changesNumber(Schema branch, JsonNode number) {
+        return switch (branch.getType()) {
+            case FLOAT ->
+                !number.isFloat() && Double.parseDouble(Float.toString(number.floatValue())) != number.asDouble();
+            case DOUBLE -> number.isIntegralNumber() && Math.abs(number.asDouble()) >= 0x1p53;
+            default -> branch.getLogicalType() != null;
+        };
+    }
+
+    private record Attempt(int index, JsonNode value, boolean named) {}
+
+    /** A value that does not fit its type. Unions try many, so it has no stack trace and words its reason only when asked. */
+    private static final class Mismatch extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final transient Path path;
+        private final transient Supplier<String> reason;
+
+        Mismatch(Path path, Supplier<String> reason) {
+            super(null, null, false, false);
+            this.path = path;
+            this.reason = reason;
+        }
+    }
+
+    /** A buffer that can take back the bytes of a branch that did not fit. */
+    private static final class Output extends ByteArrayOutputStream {
+        void truncate(int size) {
+            count = size;
+        }
+    }
+}
