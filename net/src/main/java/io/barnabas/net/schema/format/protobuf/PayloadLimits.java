@@ -1,0 +1,116 @@
+package io.barnabas.net.schema.format.protobuf;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.ExtensionRegistry;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.WireFormat;
+import com.google.protobuf.util.JsonFormat.TypeRegistry;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The guard before protobuf-java parses bytes: walks them and refuses what is too deep or would take too much memory. Two bytes
+ * can be a message with all its fields, and the library's own limit on depth begins anew in each {@code Any}.
+ */
+final class PayloadLimits {
+    static final int MAX_DEPTH = 100;
+    private static final int MAX_VALUES = 500_000;
+
+    private final TypeRegistry types;
+    private final ExtensionRegistry extensions;
+    private long values;
+
+    private PayloadLimits(TypeRegistry types, ExtensionRegistry extensions) {
+        this.types = types;
+        this.extensions = extensions;
+    }
+
+    static void checkRecord(ByteString bytes, Descriptor type, TypeRegistry types) throws IOException {
+        new PayloadLimits(types, ExtensionRegistry.getEmptyRegistry()).message(bytes, type, 1);
+    }
+
+    static void checkDescriptor(ByteString bytes, ExtensionRegistry extensions) throws IOException {
+        new PayloadLimits(TypeRegistry.getEmptyTypeRegistry(), extensions)
+                .message(bytes, FileDescriptorProto.getDescriptor(), 1);
+    }
+
+    private void message(ByteString bytes, Descriptor type, int depth) throws IOException {
+        CodedInputStream in = bytes.newCodedInput();
+        in.enableAliasing(true);
+        fields(in, type, depth);
+    }
+
+    /** Walks to the end of a message or a group. */
+    private void fields(CodedInputStream in, @Nullable Descriptor type, int depth) throws IOException {
+        if (depth > MAX_DEPTH) {
+            throw new InvalidProtocolBufferException("it is nested more than " + MAX_DEPTH + " levels deep");
+        }
+        count(type == null ? 0 : type.getFields().size());
+        boolean any = type != null && type.getFullName().equals("google.protobuf.Any");
+        String url = "";
+        ByteString packed = ByteString.EMPTY;
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            count(1);
+            int number = WireFormat.getTagFieldNumber(tag);
+            FieldDescriptor field = type == null ? null : field(type, number);
+            Descriptor inner = field != null && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                    ? field.getMessageType()
+                    : null;
+            int wireType = WireFormat.getTagWireType(tag);
+            if (wireType == WireFormat.WIRETYPE_END_GROUP) {
+                break;
+            } else if (wireType == WireFormat.WIRETYPE_START_GROUP) {
+                fields(in, inner, depth + 1);
+            } else if (wireType != WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+                in.skipField(tag);
+            } else {
+                ByteString bytes = in.readBytes();
+                if (inner != null) {
+                    message(bytes, inner, depth + 1);
+                } else if (field != null && field.isPackable()) {
+                    count(packedValues(field, bytes));
+                } else if (any && field != null && field.getName().equals("type_url")) {
+                    url = bytes.toStringUtf8();
+                } else if (any && field != null && field.getName().equals("value")) {
+                    packed = bytes;
+                }
+            }
+        }
+        Descriptor content = any ? types.find(url.substring(url.lastIndexOf('/') + 1)) : null;
+        if (content != null) {
+            message(packed, content, depth + 1);
+        }
+    }
+
+    private @Nullable FieldDescriptor field(Descriptor type, int number) {
+        FieldDescriptor field = type.findFieldByNumber(number);
+        if (field != null) {
+            return field;
+        }
+        ExtensionRegistry.ExtensionInfo extension = extensions.findImmutableExtensionByNumber(type, number);
+        return extension == null ? null : extension.descriptor;
+    }
+
+    private static int packedValues(FieldDescriptor field, ByteString bytes) {
+        return switch (field.getLiteType().getWireType()) {
+            case WireFormat.WIRETYPE_FIXED32 -> bytes.size() / Integer.BYTES;
+            case WireFormat.WIRETYPE_FIXED64 -> bytes.size() / Long.BYTES;
+            default ->
+                (int) IntStream.range(0, bytes.size())
+                        .filter(i -> bytes.byteAt(i) >= 0)
+                        .count();
+        };
+    }
+
+    private void count(int more) throws InvalidProtocolBufferException {
+        values += more;
+        if (values > MAX_VALUES) {
+            throw new InvalidProtocolBufferException("it has more than " + MAX_VALUES + " fields and values");
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.barnabas.net.schema.format.protobuf;
+
+import com.squareup.wire.schema.Location;
+import com.squareup.wire.schema.internal.parser.ProtoFileElement;
+import com.squareup.wire.schema.internal.parser.ProtoParser;
+import io.barnabas.net.schema.format.SchemaException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * The reader of .proto texts: checks the limits on size and depth, then lets Wire parse. Wire recurses without a limit and takes
+ * quadratic time over comments, so it gets the text only after the check, and without them.
+ *
+ * <p>One instance reads a schema and its references, which share the limits.
+ */
+final class ProtoText {
+    static final int MAX_LENGTH = 1 << 20;
+    static final int MAX_DECLARATIONS = 50_000;
+    private static final int MAX_TOTAL_LENGTH = 8 * MAX_LENGTH;
+    private static final int MAX_BLOCKS = 10_000;
+    private static final int MAX_DEPTH = 64;
+
+    private static final Pattern EDITION = Pattern.compile("\\s*+edition\\s*+=");
+
+    /** Wire would drop such a group without a word. */
+    private static final Pattern GROUP_IN_EXTEND =
+            Pattern.compile("\\bextend\\s++[\\w.]++\\s*+\\{[^{}]*\\bgroup\\s++\\w++\\s*+=\\s*+\\w++\\s*+\\{");
+
+    private int length;
+    private int declarations;
+    private int blocks;
+
+    static SchemaException editions() {
+        return new SchemaException("Protobuf editions are not supported: use the syntax proto2 or proto3");
+    }
+
+    static void checkLength(String text) throws SchemaException {
+        if (text.length() > MAX_LENGTH) {
+            throw new SchemaException("The schema is longer than " + MAX_LENGTH + " characters");
+        }
+    }
+
+    /** Counts a text, in either form, towards the limits on length. */
+    void admit(String text) throws SchemaException {
+        checkLength(text);
+        length += text.length();
+        if (length > MAX_TOTAL_LENGTH) {
+            throw new SchemaException(
+                    "The schema and its references are longer than " + MAX_TOTAL_LENGTH + " characters");
+        }
+    }
+
+    ProtoFileElement parse(String text) throws SchemaException {
+        checkLength(text);
+        char[] chars = text.toCharArray();
+        String structure = blankComments(chars);
+        checkStructure(structure);
+        if (EDITION.matcher(structure).lookingAt()) {
+            throw editions();
+        }
+        if (GROUP_IN_EXTEND.matcher(structure).find()) {
+            throw new SchemaException("A group as an extension is not supported");
+        }
+        try {
+            return ProtoParser.Companion.parse(Location.get("schema"), new String(chars));
+        } catch (IllegalStateException | IllegalArgumentException e) {
+            throw new SchemaException(Objects.requireNonNullElse(e.getMessage(), "Syntax error"), e);
+        }
+    }
+
+    /** Overwrites comments with spaces, so that lines and columns stay. Returns what is neither comment nor string. */
+    private static String blankComments(char[] chars) throws SchemaException {
+        String text = new String(chars);
+        StringBuilder structure = new StringBuilder();
+        int at = 0;
+        while (at < chars.length) {
+            char c = chars[at];
+            if (c == '"' || c == '\'') {
+                at++;
+                while (at < chars.length && chars[at] != c) {
+                    at += chars[at] == '\\' ? 2 : 1;
+                }
+                at++;
+                structure.append(' ');
+            } else if (text.startsWith("//", at) || text.startsWith("/*", at)) {
+                for (int end = endOfComment(text, at); at < end; at++) {
+                    chars[at] = chars[at] == '\n' ? '\n' : ' ';
+                }
+                structure.append(' ');
+            } else {
+                structure.append(c);
+                at++;
+            }
+        }
+        return structure.toString();
+    }
+
+    private static int endOfComment(String text, int start) throws SchemaException {
+        if (text.startsWith("//", start)) {
+            int end = text.indexOf('\n', start);
+            return end < 0 ? text.length() : end;
+        }
+        int end = text.indexOf("*/", start + 2);
+        if (end < 0) {
+            long line = text.substring(0, start + 1).lines().count();
+            throw new SchemaException("The comment that begins in line " + line + " has no end");
+        }
+        return end + 2;
+    }
+
+    /** The dots of a name count as depth, since the option {@code (a).b.c} is a tree like {@code (a) = {b {c}}}. */
+    private void checkStructure(String structure) throws SchemaException {
+        Deque<Integer> outer = new ArrayDeque<>();
+        int depth = 0;
+        int dots = 0;
+        int dotsOfName = 0;
+        for (int i = 0; i < structure.length(); i++) {
+            char c = structure.charAt(i);
+            switch (c) {
+                case '.' -> dots++;
+                case '=', ':', ';', ',' -> {
+                    dotsOfName = c == '=' || c == ':' ? dots : 0;
+                    dots = 0;
+                    declarations += c == '=' ? 0 : 1;
+                }
+                case '{', '[', '<' -> {
+                    outer.push(depth);
+                    depth += 1 + dots + dotsOfName;
+                    dots = 0;
+                    dotsOfName = 0;
+                    blocks += c == '{' ? 1 : 0;
+                }
+                case '}', ']', '>' -> {
+                    depth = outer.isEmpty() ? 0 : outer.pop();
+                    dots = 0;
+                    dotsOfName = 0;
+                }
+                default -> {}
+            }
+            if (depth + dots > MAX_DEPTH) {
+                throw new SchemaException("The schema is nested more than " + MAX_DEPTH + " levels deep");
+            }
+        }
+        if (declarations > MAX_DECLARATIONS || blocks > MAX_BLOCKS) {
+            throw new SchemaException("The schema and its references have more than " + MAX_DECLARATIONS
+                    + " declarations and option values, or more than " + MAX_BLOCKS + " blocks in braces");
+        }
+    }
+}
