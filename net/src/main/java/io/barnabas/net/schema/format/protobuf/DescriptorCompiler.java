@@ -55,6 +55,7 @@ final class DescriptorCompiler {
     private final Symbols.View types;
     private final OptionCompiler options;
     private final boolean proto3;
+    private int nameLengths;
 
     DescriptorCompiler(ProtoFileElement tree, Symbols.View types, OptionCompiler options) {
         this.tree = tree;
@@ -268,10 +269,12 @@ final class DescriptorCompiler {
     private void setType(FieldDescriptorProto.Builder field, String scope, String name, String path)
             throws SchemaException {
         FieldDescriptorProto.Type scalar = SCALARS.get(name);
+        countName(path);
         if (scalar != null) {
             field.setType(scalar);
         } else {
             Symbols.NamedType type = types.resolve(scope, name, path);
+            countName(type.fullName());
             field.setType(type.isEnum() ? FieldDescriptorProto.Type.TYPE_ENUM : FieldDescriptorProto.Type.TYPE_MESSAGE)
                     .setTypeName("." + type.fullName());
         }
@@ -283,6 +286,7 @@ final class DescriptorCompiler {
             String extendee = fullName(scope, block.getName(), "extend " + block.getName());
             for (FieldElement field : block.getFields()) {
                 refuseMap(scope, field, "an extension");
+                countName(extendee);
                 extensions.add(field(scope, field).setExtendee(extendee).build());
             }
         }
@@ -342,7 +346,17 @@ final class DescriptorCompiler {
     }
 
     private String fullName(String scope, String name, String user) throws SchemaException {
-        return "." + types.resolve(scope, name, user).fullName();
+        String fullName = types.resolve(scope, name, user).fullName();
+        countName(fullName);
+        return "." + fullName;
+    }
+
+    private void countName(String fullName) throws SchemaException {
+        nameLengths += fullName.length();
+        if (nameLengths > Symbols.MAX_TOTAL_NAME_LENGTH) {
+            throw new SchemaException("The full names of the fields and their types are longer than "
+                    + Symbols.MAX_TOTAL_NAME_LENGTH + " characters in all");
+        }
     }
 
     private static boolean isMap(FieldElement field) {

@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  * descriptor that clients get.
  */
 final class OptionCompiler {
-    /** A message costs memory for each field of its type, set or not. */
+    /** Bounds time and memory: a message costs for each field of its type, set or not, and a lookup for its scope. */
     private static final int MAX_COST = 5_000_000;
+
+    private static final int MESSAGE_COST = 100;
 
     private final Symbols symbols;
     private final boolean keepUnknown;
@@ -64,7 +66,7 @@ final class OptionCompiler {
     void spend(long amount) throws SchemaException {
         cost += amount;
         if (cost > MAX_COST) {
-            throw new SchemaException("The options of the schema have more than " + MAX_COST + " fields in all");
+            throw new SchemaException("The options of the schema are too many or too large");
         }
     }
 
@@ -103,6 +105,7 @@ final class OptionCompiler {
 
     private boolean isDeclared(Descriptor type, String key, Object value, String scope) throws SchemaException {
         Symbols.checkLength(key);
+        spend(key.startsWith("[") ? scope.length() : 0);
         FieldDescriptor field = field(type, key, scope);
         if (field == null || field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
             return field != null;
@@ -133,7 +136,7 @@ final class OptionCompiler {
                     message.setField(field, scalar);
                 }
             } else if (item instanceof Map<?, ?> members) {
-                spend(field.getMessageType().getFields().size());
+                spend((long) MESSAGE_COST + field.getMessageType().getFields().size());
                 Message.Builder inner =
                         field.isRepeated() ? message.newBuilderForField(field) : message.getFieldBuilder(field);
                 for (Map.Entry<?, ?> member : members.entrySet()) {

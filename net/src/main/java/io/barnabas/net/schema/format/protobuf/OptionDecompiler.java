@@ -26,9 +26,11 @@ final class OptionDecompiler {
             .thenComparing(field -> !field.getFullName().startsWith("confluent."))
             .thenComparingInt(field -> field.isExtension() ? field.getNumber() : field.getIndex());
 
+    private static final int MAX_TEXT_LENGTH = 4 << 20;
+
     private final ExtensionRegistry extensions;
     private final boolean normalize;
-    private int values;
+    private int textLength;
 
     OptionDecompiler(ExtensionRegistry extensions, boolean normalize) {
         this.extensions = extensions;
@@ -53,7 +55,7 @@ final class OptionDecompiler {
             boolean uninterpreted = !field.isExtension() && field.getName().equals("uninterpreted_option");
             if (!uninterpreted) {
                 for (Object item : items(message, field)) {
-                    elements.add(element(field, value(field, item)));
+                    elements.add(element(field, value(field, item, 1)));
                 }
             } else if (normalize) {
                 for (Object item : items(options, field)) {
@@ -72,13 +74,18 @@ final class OptionDecompiler {
                 : new OptionElement(name, value instanceof Map ? Kind.MAP : Kind.STRING, value, field.isExtension());
     }
 
-    private Object value(FieldDescriptor field, Object value) throws SchemaException {
-        if (++values > 2 * ProtoText.MAX_DECLARATIONS) {
-            throw new SchemaException("The schema has more than " + 2 * ProtoText.MAX_DECLARATIONS + " option values");
+    private Object value(FieldDescriptor field, Object value, int depth) throws SchemaException {
+        // One byte of a descriptor may stand for two long names and two indented lines in the text.
+        textLength += field.getFullName().length() + 4 * depth;
+        textLength += value instanceof EnumValueDescriptor constant
+                ? constant.getName().length()
+                : 0;
+        if (textLength > MAX_TEXT_LENGTH) {
+            throw new SchemaException("The options of the schema are too many or too large");
         }
         FieldDescriptorProto.Type type = field.getType().toProto();
         return switch (field.getJavaType()) {
-            case MESSAGE -> aggregate((Message) value);
+            case MESSAGE -> aggregate((Message) value, depth);
             case STRING, BYTE_STRING -> Literals.format(type, value);
             case BOOLEAN -> new OptionPrimitive(Kind.BOOLEAN, value.toString());
             case ENUM -> new OptionPrimitive(Kind.ENUM, ((EnumValueDescriptor) value).getName());
@@ -86,12 +93,12 @@ final class OptionDecompiler {
         };
     }
 
-    private Map<String, Object> aggregate(Message message) throws SchemaException {
+    private Map<String, Object> aggregate(Message message, int depth) throws SchemaException {
         SequencedMap<String, Object> members = new LinkedHashMap<>();
         for (FieldDescriptor field : message.getAllFields().keySet()) {
             List<Object> items = new ArrayList<>();
             for (Object item : items(message, field)) {
-                items.add(value(field, item));
+                items.add(value(field, item, depth + 1));
             }
             String key = field.isExtension() ? "[" + field.getFullName() + "]" : field.getName();
             members.put(key, field.isRepeated() ? items : items.getFirst());

@@ -10,7 +10,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import com.google.protobuf.util.JsonFormat.TypeRegistry;
 import java.io.IOException;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class PayloadLimits {
     static final int MAX_DEPTH = 100;
     private static final int MAX_VALUES = 500_000;
+
+    /** protobuf-java makes a descriptor for each number that an enum does not declare. */
+    private static final int UNKNOWN_ENUM_COST = 25;
 
     private final TypeRegistry types;
     private final ExtensionRegistry extensions;
@@ -53,7 +55,7 @@ final class PayloadLimits {
         count(type == null ? 0 : type.getFields().size());
         boolean any = type != null && type.getFullName().equals("google.protobuf.Any");
         String url = "";
-        ByteString packed = ByteString.EMPTY;
+        ByteString content = ByteString.EMPTY;
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             count(1);
             int number = WireFormat.getTagFieldNumber(tag);
@@ -66,6 +68,8 @@ final class PayloadLimits {
                 break;
             } else if (wireType == WireFormat.WIRETYPE_START_GROUP) {
                 fields(in, inner, depth + 1);
+            } else if (wireType == WireFormat.WIRETYPE_VARINT) {
+                varint(field, in.readRawVarint64());
             } else if (wireType != WireFormat.WIRETYPE_LENGTH_DELIMITED) {
                 in.skipField(tag);
             } else {
@@ -73,17 +77,17 @@ final class PayloadLimits {
                 if (inner != null) {
                     message(bytes, inner, depth + 1);
                 } else if (field != null && field.isPackable()) {
-                    count(packedValues(field, bytes));
+                    packed(field, bytes);
                 } else if (any && field != null && field.getName().equals("type_url")) {
                     url = bytes.toStringUtf8();
                 } else if (any && field != null && field.getName().equals("value")) {
-                    packed = bytes;
+                    content = bytes;
                 }
             }
         }
-        Descriptor content = any ? types.find(url.substring(url.lastIndexOf('/') + 1)) : null;
-        if (content != null) {
-            message(packed, content, depth + 1);
+        Descriptor contentType = any ? types.find(url.substring(url.lastIndexOf('/') + 1)) : null;
+        if (contentType != null) {
+            message(content, contentType, depth + 1);
         }
     }
 
@@ -96,15 +100,25 @@ final class PayloadLimits {
         return extension == null ? null : extension.descriptor;
     }
 
-    private static int packedValues(FieldDescriptor field, ByteString bytes) {
-        return switch (field.getLiteType().getWireType()) {
-            case WireFormat.WIRETYPE_FIXED32 -> bytes.size() / Integer.BYTES;
-            case WireFormat.WIRETYPE_FIXED64 -> bytes.size() / Long.BYTES;
-            default ->
-                (int) IntStream.range(0, bytes.size())
-                        .filter(i -> bytes.byteAt(i) >= 0)
-                        .count();
-        };
+    private void packed(FieldDescriptor field, ByteString bytes) throws IOException {
+        switch (field.getLiteType().getWireType()) {
+            case WireFormat.WIRETYPE_FIXED32 -> count(bytes.size() / Integer.BYTES);
+            case WireFormat.WIRETYPE_FIXED64 -> count(bytes.size() / Long.BYTES);
+            default -> {
+                for (CodedInputStream in = bytes.newCodedInput(); !in.isAtEnd(); ) {
+                    count(1);
+                    varint(field, in.readRawVarint64());
+                }
+            }
+        }
+    }
+
+    private void varint(@Nullable FieldDescriptor field, long value) throws IOException {
+        if (field != null
+                && field.getType() == FieldDescriptor.Type.ENUM
+                && field.getEnumType().findValueByNumber((int) value) == null) {
+            count(UNKNOWN_ENUM_COST);
+        }
     }
 
     private void count(int more) throws InvalidProtocolBufferException {

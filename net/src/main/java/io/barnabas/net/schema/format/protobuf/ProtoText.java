@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * <p>One instance reads a schema and its references, which share the limits.
  */
 final class ProtoText {
-    static final int MAX_LENGTH = 1 << 20;
-    static final int MAX_DECLARATIONS = 50_000;
+    private static final int MAX_LENGTH = 1 << 20;
+    private static final int MAX_DECLARATIONS = 50_000;
     private static final int MAX_TOTAL_LENGTH = 8 * MAX_LENGTH;
     private static final int MAX_BLOCKS = 10_000;
     private static final int MAX_DEPTH = 64;

@@ -29,6 +29,8 @@ final class Symbols {
     /** Bounds the memory of descriptors and normalized texts, which repeat full names. */
     private static final int MAX_NAME_LENGTH = 512;
 
+    static final int MAX_TOTAL_NAME_LENGTH = 4 << 20;
+
     record NamedType(String fullName, boolean isEnum) {}
 
     private record Definition(NamedType type, FileDescriptor file) {}

@@ -175,6 +175,17 @@ class ProtobufPayloadTest {
     }
 
     @Test
+    void numbersThatAnEnumLacksAreReadUpToALimit() throws Exception {
+        ParsedSchema schema = parse(proto3("message M { repeated E e = 1; } enum E { A = 0; B = 1; }"));
+        ByteString indexes = ByteString.fromHex("00");
+        ByteString few = indexes.concat(field(1, ByteString.fromHex("0107")));
+        ByteString many = indexes.concat(field(1, ByteString.fromHex("07".repeat(50_000))));
+
+        assertThat(schema.decode(few.asReadOnlyByteBuffer())).hasToString("{\"e\":[\"B\",7]}");
+        assertThatThrownBy(() -> schema.decode(many.asReadOnlyByteBuffer())).hasMessageContaining("fields and values");
+    }
+
+    @Test
     void longNamesCannotInflateTheJson() throws Exception {
         ParsedSchema schema = parse(proto3("message M { repeated M " + "n".repeat(500) + " = 1; }"));
         ByteBuffer payload = ByteBuffer.wrap(("\000" + "\012\000".repeat(100_000)).getBytes(StandardCharsets.UTF_8));

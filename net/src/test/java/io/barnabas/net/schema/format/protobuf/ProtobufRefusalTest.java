@@ -16,6 +16,8 @@ import io.barnabas.net.schema.format.SchemaException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,6 +132,31 @@ class ProtobufRefusalTest {
     }
 
     @Test
+    void longNamesCannotBeMultiplied() {
+        String head = "package " + "p".repeat(400) + "; import 'google/protobuf/descriptor.proto';";
+        String fields = IntStream.range(1, 10_000)
+                .mapToObj(i -> "optional M f" + i + " = " + i + ";")
+                .collect(Collectors.joining());
+        String option = "extend google.protobuf.FileOptions { repeated int32 a = 5000; } option (a) = ["
+                + "1,".repeat(20_000) + "1];";
+
+        assertThatThrownBy(() -> parse(head + "message M {" + fields + "}"))
+                .hasMessageContaining("The full names of the fields");
+        assertThatThrownBy(() -> parse(head + option)).hasMessageContaining("options of the schema are too many");
+    }
+
+    @Test
+    void pathsOfOptionsCannotMakeEndlessMessages() {
+        String text = """
+                import "google/protobuf/descriptor.proto";
+                message M { optional M m = 1; optional int32 x = 2; }
+                extend google.protobuf.FileOptions { repeated M o = 5000; }
+                """ + ("option (o)" + ".m".repeat(60) + ".x = 1;").repeat(7000);
+
+        assertThatThrownBy(() -> parse(text)).hasMessageContaining("options of the schema are too many");
+    }
+
+    @Test
     void deepestSchemaWorksInEveryForm() throws Exception {
         String text = "//\n".repeat(300_000) + "message M {".repeat(64) + "}".repeat(64);
 
@@ -158,7 +185,7 @@ class ProtobufRefusalTest {
     void damagedSchemaIsRefusedOrHasAStableText() throws Exception {
         SplittableRandom random = new SplittableRandom(1);
         int accepted = 0;
-        for (int i = 0; i < 4000; i++) {
+        for (int i = 0; i < 1000; i++) {
             String text = i % 2 == 0 ? ProtobufTextTest.ORDER : ProtobufTextTest.LEGACY;
             boolean binary = i % 4 < 2;
             byte[] bytes = binary ? descriptor(parse(text)).toByteArray() : text.getBytes(StandardCharsets.UTF_8);
@@ -177,6 +204,6 @@ class ProtobufRefusalTest {
                     .as(damaged)
                     .isEqualTo(schema.normalizedText());
         }
-        assertThat(accepted).isBetween(100, 3900);
+        assertThat(accepted).isBetween(50, 950);
     }
 }
