@@ -47,7 +47,14 @@ public interface PartitionReplica {
      *     run more than once, and on any thread
      * @return completes as {@code acks} asks; never exceptionally: a failure is an {@link AppendOutcome.Refused}
      */
-    CompletableFuture<AppendOutcome> append(ByteBuffer batch, Acks acks, ProducerContext producer, Runnable letGo);
+    CompletableFuture<AppendOutcome> append(
+            ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable letGo);
+
+    /** Appends a batch whose records need no validation. */
+    default CompletableFuture<AppendOutcome> append(
+            ByteBuffer batch, Acks acks, ProducerContext producer, Runnable letGo) {
+        return append(batch, acks, producer, RecordValidator.NONE, letGo);
+    }
 
     /** Appends a batch that belongs to no transaction and whose memory is not counted. */
     default CompletableFuture<AppendOutcome> append(ByteBuffer batch, Acks acks) {

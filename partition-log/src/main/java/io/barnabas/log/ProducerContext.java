@@ -1,24 +1,14 @@
 package io.barnabas.log;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** Tells a partition what only the node can find out about the producer of a batch. For any thread. */
 public interface ProducerContext {
 
-    /** The context of a batch that belongs to no transaction, from a producer that the node does not know. */
-    ProducerContext NONE = new ProducerContext() {
-        @Override
-        public CompletableFuture<Optional<AppendOutcome.Refused>> enterTransaction() {
-            return CompletableFuture.completedFuture(Optional.of(new AppendOutcome.Refused(
-                    AppendRefusal.NOT_IN_TRANSACTION, "the batch was sent without a transactional id")));
-        }
-
-        @Override
-        public boolean isEarlierBatchMissing() {
-            return false;
-        }
-    };
+    /** A {@link Plain} context without a condition. */
+    ProducerContext NONE = new Plain(OptionalLong.empty());
 
     /**
      * Has the coordinator of the producer's transaction note the partition, before any batch of the transaction is stored in
@@ -30,4 +20,28 @@ public interface ProducerContext {
 
     /** Whether this node has just refused a batch that comes before this one, and that the producer sends again. */
     boolean isEarlierBatchMissing();
+
+    /** The offset at which the log must end for the batch to be stored; empty when it may end anywhere. */
+    default OptionalLong expectedOffset() {
+        return OptionalLong.empty();
+    }
+
+    /** Returns the context of a batch that is stored at this offset or not at all. */
+    static ProducerContext at(long offset) {
+        return new Plain(OptionalLong.of(offset));
+    }
+
+    /** The context of a batch that belongs to no transaction, from a producer that the node does not know. */
+    record Plain(OptionalLong expectedOffset) implements ProducerContext {
+        @Override
+        public CompletableFuture<Optional<AppendOutcome.Refused>> enterTransaction() {
+            return CompletableFuture.completedFuture(Optional.of(new AppendOutcome.Refused(
+                    AppendRefusal.NOT_IN_TRANSACTION, "the batch was sent without a transactional id")));
+        }
+
+        @Override
+        public boolean isEarlierBatchMissing() {
+            return false;
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.log.bench;
 
+import io.barnabas.log.rules.RecordInspector;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.DecompressionBudget;
@@ -69,7 +70,7 @@ public class IntakeBenchmark {
     @OperationsPerInvocation(RECORDS)
     public Optional<BatchCheck> walk() throws InterruptedIOException {
         try (DecompressionBudget.Loan loan = unpacking.borrow(CODEC_MEMORY)) {
-            return BatchIntake.settle(framed, LogConfig.DEFAULT, NOW, new RecordStream.Limits(Long.MAX_VALUE, loan));
+            return BatchIntake.settle(framed, LogConfig.DEFAULT, NOW, new RecordStream.Limits(Long.MAX_VALUE, loan), RecordInspector.NONE);
         }
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.RecordValidator;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchIntake;
 import io.barnabas.log.rules.BatchRules;
@@ -23,7 +24,7 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
  * Checks the batches that are sent to one partition, in the order in which they came. Most are checked on the calling
  * thread, which is a network thread: uncompressed batches, and small ones that unpack to little. The others go to the {@link
  * IntakeThreads} one after the other, and later ones wait behind them: a producer's batches must reach the log in the order
- * of their sequences.
+ * of their sequences. They also wait behind a batch whose {@link RecordValidator} has to look something up.
  */
 final class AppendIntake {
 
@@ -56,6 +57,7 @@ final class AppendIntake {
     private record Waiting(
             BatchCheck.Valid framed,
             LogConfig config,
+            RecordValidator validator,
             Function<BatchCheck.Valid, CompletableFuture<AppendOutcome>> append,
             CompletableFuture<AppendOutcome> outcome) {}
 
@@ -66,17 +68,20 @@ final class AppendIntake {
      * @param append appends the batch as it is to be stored
      */
     CompletableFuture<AppendOutcome> take(
-            ByteBuffer batch, LogConfig config, Function<BatchCheck.Valid, CompletableFuture<AppendOutcome>> append) {
+            ByteBuffer batch,
+            LogConfig config,
+            RecordValidator validator,
+            Function<BatchCheck.Valid, CompletableFuture<AppendOutcome>> append) {
         switch (BatchRules.check(batch, config.maxMessageBytes())) {
             case BatchCheck.Invalid invalid -> {
                 return CompletableFuture.completedFuture(Refusals.of(invalid));
             }
             case BatchCheck.Valid framed -> {
-                Optional<BatchCheck> judged = isWorking() ? Optional.empty() : judgeAtOnce(framed, config);
-                if (judged.isPresent()) {
+                Optional<BatchCheck> judged = isWorking() ? Optional.empty() : judgeAtOnce(framed, config, validator);
+                if (judged.isPresent() && isDecided(judged.get(), validator)) {
                     return pass(judged.get(), append);
                 }
-                Waiting late = new Waiting(framed, config, append, new CompletableFuture<>());
+                Waiting late = new Waiting(framed, config, validator, append, new CompletableFuture<>());
                 enqueue(late);
                 return late.outcome();
             }
@@ -91,18 +96,22 @@ final class AppendIntake {
         };
     }
 
+    private static boolean isDecided(BatchCheck judged, RecordValidator validator) {
+        return judged instanceof BatchCheck.Invalid || validator.isAccepted();
+    }
+
     private boolean isWorking() {
         synchronized (waiting) {
             return working;
         }
     }
 
-    private Optional<BatchCheck> judgeAtOnce(BatchCheck.Valid framed, LogConfig config) {
+    private Optional<BatchCheck> judgeAtOnce(BatchCheck.Valid framed, LogConfig config, RecordValidator validator) {
         if (BatchIntake.isToConvert(framed.header(), config)) {
             return Optional.empty();
         }
         if (!framed.header().isCompressed()) {
-            return settle(framed, config, Long.MAX_VALUE, BufferSupplier.NO_CACHING);
+            return settle(framed, config, validator, Long.MAX_VALUE, BufferSupplier.NO_CACHING);
         }
         int size = framed.header().sizeInBytes();
         if (size > SMALL) {
@@ -114,7 +123,7 @@ final class AppendIntake {
                 return Optional.empty();
             }
             try (DecompressionBudget.Loan buffers = loan.get()) {
-                return settle(framed, config, (long) CALLER_RATIO * size + CALLER_EXTRA, buffers);
+                return settle(framed, config, validator, (long) CALLER_RATIO * size + CALLER_EXTRA, buffers);
             }
         } catch (UnreadableRecordsException e) {
             return Optional.of(unreadable(e));
@@ -122,8 +131,13 @@ final class AppendIntake {
     }
 
     private Optional<BatchCheck> settle(
-            BatchCheck.Valid framed, LogConfig config, long unpackedBytes, BufferSupplier buffers) {
-        return BatchIntake.settle(framed, config, clockMs.getAsLong(), new RecordStream.Limits(unpackedBytes, buffers));
+            BatchCheck.Valid framed,
+            LogConfig config,
+            RecordValidator validator,
+            long unpackedBytes,
+            BufferSupplier buffers) {
+        return BatchIntake.settle(
+                framed, config, clockMs.getAsLong(), new RecordStream.Limits(unpackedBytes, buffers), validator);
     }
 
     private static BatchCheck unreadable(UnreadableRecordsException e) {
@@ -153,16 +167,45 @@ final class AppendIntake {
         attempt.on().execute(() -> work(attempt));
     }
 
-    /** Checks the first batch that waits. The next one is a new attempt, so that other partitions have their turn. */
+    /**
+     * Checks the first batch that waits, and answers it. No failure gets out: the batches behind it must get their turn.
+     */
     private void work(Attempt attempt) {
         Waiting first;
         synchronized (waiting) {
             first = waiting.element();
         }
-        if (!isDone(first, attempt.unpackedBytes())) {
-            run(new Attempt(threads.lengthy(), Long.MAX_VALUE));
-            return;
+        CompletableFuture<CompletableFuture<AppendOutcome>> passed;
+        try {
+            Optional<BatchCheck> judged = judge(first, attempt.unpackedBytes());
+            if (judged.isEmpty()) {
+                run(new Attempt(threads.lengthy(), Long.MAX_VALUE));
+                return;
+            }
+            passed = (isDecided(judged.get(), first.validator()) ? RecordValidator.NONE : first.validator())
+                    .verdict()
+                    .thenApply(
+                            refusal -> refusal.<CompletableFuture<AppendOutcome>>map(CompletableFuture::completedFuture)
+                                    .orElseGet(() -> pass(judged.get(), first.append())));
+        } catch (InterruptedIOException | RuntimeException | OutOfMemoryError e) {
+            passed = CompletableFuture.failedFuture(e);
         }
+        // A refusal is known to the producer's context before the next batch is looked at.
+        passed.whenComplete((append, failure) -> {
+            (failure == null ? append : CompletableFuture.<AppendOutcome>failedFuture(failure))
+                    .whenComplete((outcome, error) -> {
+                        if (error == null) {
+                            first.outcome().complete(outcome);
+                        } else {
+                            first.outcome().completeExceptionally(error);
+                        }
+                    });
+            next();
+        });
+    }
+
+    /** Goes on with the next batch, in a new attempt, so that other partitions have their turn. */
+    private void next() {
         Waiting next;
         synchronized (waiting) {
             waiting.remove();
@@ -174,36 +217,13 @@ final class AppendIntake {
         }
     }
 
-    /**
-     * Checks a batch and answers it; returns false when it unpacks to more than {@code unpackedBytes}. No failure gets out:
-     * the batches behind it must get their turn.
-     */
-    private boolean isDone(Waiting late, long unpackedBytes) {
-        try {
-            Optional<BatchCheck> judged = judge(late, unpackedBytes);
-            if (judged.isEmpty()) {
-                return false;
-            }
-            pass(judged.get(), late.append()).whenComplete((outcome, error) -> {
-                if (error == null) {
-                    late.outcome().complete(outcome);
-                } else {
-                    late.outcome().completeExceptionally(error);
-                }
-            });
-        } catch (InterruptedIOException | RuntimeException | OutOfMemoryError e) {
-            late.outcome().completeExceptionally(e);
-        }
-        return true;
-    }
-
     private Optional<BatchCheck> judge(Waiting late, long unpackedBytes) throws InterruptedIOException {
         try {
             unpacking.check(
                     RecordStream.memory(late.framed().bytes(), late.framed().header()));
             try (DecompressionBudget.Loan buffers =
                     unpacking.borrow(BatchIntake.memory(late.framed(), late.config()))) {
-                return settle(late.framed(), late.config(), unpackedBytes, buffers);
+                return settle(late.framed(), late.config(), late.validator(), unpackedBytes, buffers);
             }
         } catch (UnreadableRecordsException e) {
             return Optional.of(unreadable(e));

@@ -8,6 +8,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.ProducerContext;
 import io.barnabas.log.ReadOutcome;
+import io.barnabas.log.RecordValidator;
 import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.compact.CleanableLog;
@@ -382,8 +383,8 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     @Override
     public CompletableFuture<AppendOutcome> append(
-            ByteBuffer batch, Acks acks, ProducerContext producer, Runnable release) {
-        CompletableFuture<AppendOutcome> appended = intake.take(batch, config, valid -> {
+            ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable release) {
+        CompletableFuture<AppendOutcome> appended = intake.take(batch, config, validator, valid -> {
             PendingAppend pending = new PendingAppend(
                     valid,
                     new PendingAppend.Origin.Client(producer),

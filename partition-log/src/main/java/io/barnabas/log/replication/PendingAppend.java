@@ -44,6 +44,10 @@ record PendingAppend(
     SequenceCheck check(ProducerLedger producers, Optional<TransactionPermit> permit, int leaderEpoch, long endOffset) {
         return switch (origin) {
             case Origin.Client client when batch.header().isCopied() -> place(batch.header(), endOffset);
+            case Origin.Client client
+            when client.producer().expectedOffset().orElse(endOffset) != endOffset ->
+                new SequenceCheck.OutOfOrder(
+                        "the log ends at offset " + endOffset + ", and the batch was meant for another");
             case Origin.Client client -> inTurn(producers, permit.filter(given -> given.leaderEpoch() == leaderEpoch));
             case Origin.Marker(TransactionEnd end) -> producers.checkEnd(end);
         };

@@ -28,7 +28,12 @@ public final class BatchIntake {
     public static BatchCheck take(ByteBuffer batch, LogConfig config, long nowMs) {
         return switch (BatchRules.check(batch, config.maxMessageBytes())) {
             case Valid framed ->
-                settle(framed, config, nowMs, new RecordStream.Limits(Long.MAX_VALUE, BufferSupplier.NO_CACHING))
+                settle(
+                                framed,
+                                config,
+                                nowMs,
+                                new RecordStream.Limits(Long.MAX_VALUE, BufferSupplier.NO_CACHING),
+                                RecordInspector.NONE)
                         .orElseThrow();
             case Invalid invalid -> invalid;
         };
@@ -64,7 +69,8 @@ public final class BatchIntake {
      * @param limits the limits of this attempt
      * @return empty when the records unpack to more than {@code limits} allow, but not to more than any batch may
      */
-    public static Optional<BatchCheck> settle(Valid framed, LogConfig config, long nowMs, RecordStream.Limits limits) {
+    public static Optional<BatchCheck> settle(
+            Valid framed, LogConfig config, long nowMs, RecordStream.Limits limits, RecordInspector inspector) {
         BatchHeader header = framed.header();
         if (header.isCopied() != config.isCopy()) {
             return Optional.of(new Invalid(
@@ -78,8 +84,8 @@ public final class BatchIntake {
         try {
             return Optional.of(
                     isToConvert(header, config)
-                            ? convert(framed, config, nowMs, within)
-                            : keep(framed, config, nowMs, within));
+                            ? convert(framed, config, nowMs, within, inspector)
+                            : keep(framed, config, nowMs, within, inspector));
         } catch (UnreadableRecordsException e) {
             return e.isOverLimit() && within.unpackedBytes() < most
                     ? Optional.empty()
@@ -87,10 +93,11 @@ public final class BatchIntake {
         }
     }
 
-    private static BatchCheck keep(Valid framed, LogConfig config, long nowMs, RecordStream.Limits limits)
+    private static BatchCheck keep(
+            Valid framed, LogConfig config, long nowMs, RecordStream.Limits limits, RecordInspector inspector)
             throws UnreadableRecordsException {
         try (RecordStream records = RecordStream.open(framed.bytes(), framed.header(), limits)) {
-            return switch (walk(records, framed.header(), config, nowMs)) {
+            return switch (walk(records, framed.header(), config, nowMs, inspector)) {
                 case RecordWalk.Refused refused -> refused.invalid();
                 case RecordWalk.Passed passed -> {
                     boolean asSent = framed.header().isCopied()
@@ -102,7 +109,8 @@ public final class BatchIntake {
         }
     }
 
-    private static BatchCheck convert(Valid framed, LogConfig config, long nowMs, RecordStream.Limits limits)
+    private static BatchCheck convert(
+            Valid framed, LogConfig config, long nowMs, RecordStream.Limits limits, RecordInspector inspector)
             throws UnreadableRecordsException {
         ByteBuffer batch = framed.bytes();
         try (PackedBatch packed = new PackedBatch(
@@ -111,7 +119,7 @@ public final class BatchIntake {
                         batch.remaining(),
                         config.maxMessageBytes());
                 RecordStream records = RecordStream.open(batch, framed.header(), limits, packed)) {
-            return switch (walk(records, framed.header(), config, nowMs)) {
+            return switch (walk(records, framed.header(), config, nowMs, inspector)) {
                 case RecordWalk.Refused refused -> refused.invalid();
                 case RecordWalk.Passed passed -> stored(packed.finish(), passed.maxTimestamp(), config, nowMs);
             };
@@ -124,7 +132,8 @@ public final class BatchIntake {
         }
     }
 
-    private static RecordWalk walk(RecordStream records, BatchHeader header, LogConfig config, long nowMs)
+    private static RecordWalk walk(
+            RecordStream records, BatchHeader header, LogConfig config, long nowMs, RecordInspector inspector)
             throws UnreadableRecordsException {
         if (header.isCopied()) {
             return RecordWalk.ofCopied(records, header);
@@ -132,7 +141,11 @@ public final class BatchIntake {
         // The size of an uncompressed batch was checked as a whole.
         int maxRecordBytes = header.isCompressed() ? config.maxRecordBytes() : Integer.MAX_VALUE;
         return RecordWalk.of(
-                records, maxRecordBytes, config.compaction().enabled(), TimestampRange.of(config.timestamps(), nowMs));
+                records,
+                maxRecordBytes,
+                config.compaction().enabled(),
+                TimestampRange.of(config.timestamps(), nowMs),
+                inspector);
     }
 
     /** Completes the header of a batch whose bytes are this class's own. */

@@ -63,6 +63,7 @@ public final class RecordStream implements AutoCloseable {
     private long timestampDelta;
     private int offsetDelta;
     private Part part = Part.NONE;
+    private int keyLength;
     private int valueLength;
     private int headersLeft;
 
@@ -222,7 +223,13 @@ public final class RecordStream implements AutoCloseable {
     public int key(@Nullable Pieces pieces) throws UnreadableRecordsException {
         goTo(Part.KEY);
         part = Part.VALUE;
-        return field(pieces);
+        keyLength = field(pieces);
+        return keyLength;
+    }
+
+    /** Whether the record has a key, which is skipped unless {@link #key} has read it. */
+    boolean hasKey() throws UnreadableRecordsException {
+        return (part == Part.KEY ? key(null) : keyLength) >= 0;
     }
 
     /** Whether the record has a value, which is skipped unless it was read before. */

@@ -30,7 +30,8 @@ sealed interface RecordWalk {
      * @param maxBytes size of the largest record that is accepted
      * @param keysNeeded whether every record must have a key, as in a compacted topic
      */
-    static RecordWalk of(RecordStream records, int maxBytes, boolean keysNeeded, TimestampRange times)
+    static RecordWalk of(
+            RecordStream records, int maxBytes, boolean keysNeeded, TimestampRange times, RecordInspector inspector)
             throws UnreadableRecordsException {
         List<RecordFault> faults = new ArrayList<>();
         boolean timely = true;
@@ -50,7 +51,8 @@ sealed interface RecordWalk {
                         "record " + index + " unpacks to " + records.length()
                                 + " bytes, and max.decompressed.message.bytes allows " + maxBytes));
             }
-            if (keysNeeded && records.key(null) < 0) {
+            inspector.inspect(records);
+            if (keysNeeded && !records.hasKey()) {
                 add(faults, index, "Compacted topic cannot accept message without key");
             } else if (!times.holds(timestamp)) {
                 timely = false;

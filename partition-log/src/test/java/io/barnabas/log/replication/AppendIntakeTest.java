@@ -6,6 +6,7 @@ import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.MemoryShare;
+import io.barnabas.log.RecordValidator;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.Batches;
 import io.barnabas.log.rules.LogConfig;
@@ -35,7 +36,7 @@ class AppendIntakeTest {
             new IntakeThreads(worker::add, lengthy::add), new DecompressionBudget(memory), () -> 5_000);
 
     private CompletableFuture<AppendOutcome> take(LogConfig config, ByteBuffer batch) {
-        return intake.take(batch, config, this::append);
+        return intake.take(batch, config, RecordValidator.NONE, this::append);
     }
 
     private CompletableFuture<AppendOutcome> append(BatchCheck.Valid valid) {
@@ -139,7 +140,7 @@ class AppendIntakeTest {
                 new DecompressionBudget(new MemoryShare("unpacking records", 1 << 20)),
                 () -> 5_000);
         CompletableFuture<AppendOutcome> refused =
-                small.take(Batches.at(CompressionType.ZSTD, 3_000_000, 1), AS_SENT, this::append);
+                small.take(Batches.at(CompressionType.ZSTD, 3_000_000, 1), AS_SENT, RecordValidator.NONE, this::append);
         work();
         assertThat(refused)
                 .isCompletedWithValueMatching(outcome -> outcome instanceof AppendOutcome.Refused because
@@ -170,7 +171,7 @@ class AppendIntakeTest {
         for (int partition = 0; partition < 20; partition++) {
             AppendIntake each = new AppendIntake(threads, new DecompressionBudget(small), () -> 5_000);
             for (int i = 0; i < 3; i++) {
-                outcomes.add(each.take(zeros, lz4, append));
+                outcomes.add(each.take(zeros, lz4, RecordValidator.NONE, append));
             }
         }
         for (CompletableFuture<AppendOutcome> outcome : outcomes) {

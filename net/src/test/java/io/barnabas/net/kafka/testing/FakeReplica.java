@@ -6,6 +6,7 @@ import io.barnabas.log.LogSlice;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.ProducerContext;
 import io.barnabas.log.ReadOutcome;
+import io.barnabas.log.RecordValidator;
 import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.rules.BatchCheck;
@@ -228,7 +229,7 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
 
     @Override
     public CompletableFuture<AppendOutcome> append(
-            ByteBuffer batch, Acks acks, ProducerContext producer, Runnable letGo) {
+            ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable letGo) {
         letGo.run();
         CompletableFuture<AppendOutcome> outcome;
         synchronized (this) {
