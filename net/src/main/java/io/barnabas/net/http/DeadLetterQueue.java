@@ -2,9 +2,10 @@ package io.barnabas.net.http;
 
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.kafka.Broker;
-import io.barnabas.net.share.LoggedRecords;
 import io.barnabas.net.share.rules.LetterNotes;
 import io.barnabas.net.share.rules.SentHome;
+import io.barnabas.net.topic.LoggedRecords;
+import io.barnabas.net.topic.PartitionReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,15 +1,14 @@
 package io.barnabas.net.share;
 
 import io.barnabas.log.PartitionReplica;
-import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.kafka.Broker;
-import io.barnabas.net.kafka.RecordWriter;
 import io.barnabas.net.share.rules.GivenUp;
 import io.barnabas.net.share.rules.LetterNotes;
+import io.barnabas.net.topic.InternalTopic;
+import io.barnabas.net.topic.LoggedRecords;
+import io.barnabas.net.topic.RecordWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +19,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -32,9 +28,6 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
  * source and the reason.
  */
 final class DeadLetters {
-
-    private static final short CREATE_VERSION = 7;
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** The most bytes read from the source, and written, in one batch; a larger record goes alone. */
     private static final int BATCH_BYTES = 256 << 10;
@@ -63,7 +56,12 @@ final class DeadLetters {
                     MemoryRecords batch = MemoryRecords.withRecords(
                             Compression.NONE,
                             letters.stream().map(Letter::record).toArray(SimpleRecord[]::new));
-                    return topic(topic)
+                    return new InternalTopic(
+                                    topic,
+                                    -1,
+                                    -1,
+                                    Map.of(TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE_CONFIG, "true"))
+                            .require(broker)
                             .thenCompose(found -> writer.write(
                                     Optional.empty(),
                                     found,
@@ -120,40 +118,5 @@ final class DeadLetters {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private CompletableFuture<TopicInfo> topic(String name) {
-        Optional<TopicInfo> known = broker.quorum().image().topic(name);
-        if (known.isEmpty()) {
-            return create(name);
-        }
-        return "true".equals(known.get().configs().get(TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE_CONFIG))
-                ? CompletableFuture.completedFuture(known.get())
-                : CompletableFuture.failedFuture(new IOException("topic " + name + " takes no dead letters; set its "
-                        + TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE_CONFIG + " to true"));
-    }
-
-    private CompletableFuture<TopicInfo> create(String name) {
-        CreatableTopic topic =
-                new CreatableTopic().setName(name).setNumPartitions(-1).setReplicationFactor((short) -1);
-        topic.configs()
-                .add(new CreatableTopicConfig()
-                        .setName(TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE_CONFIG)
-                        .setValue("true"));
-        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs((int) TIMEOUT.toMillis());
-        request.topics().add(topic);
-        return broker.peers()
-                .ask(node(broker.nodeId()), CREATE_VERSION, request, TIMEOUT)
-                .thenApply(answer -> broker.quorum()
-                        .image()
-                        .topic(name)
-                        .orElseThrow(() -> new IllegalStateException("topic " + name + " cannot be created")));
-    }
-
-    private NodeInfo node(int id) {
-        return broker.quorum()
-                .image()
-                .node(id)
-                .orElseThrow(() -> new IllegalStateException("node " + id + " is not there"));
     }
 }

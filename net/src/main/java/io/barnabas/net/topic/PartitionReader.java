@@ -1,20 +1,21 @@
-package io.barnabas.net.http;
+package io.barnabas.net.topic;
 
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.kafka.Broker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 
 /** Reads the committed batches of one partition. */
-sealed interface PartitionReader permits ReplicaReader, LeaderReader {
+public sealed interface PartitionReader permits ReplicaReader, LeaderReader {
 
     /** Returns a reader of the replica on this node, or else of the leader's. */
     static PartitionReader of(Broker broker, TopicInfo topic, int partition) {
         return broker.replica(topic.id(), partition)
                 .<PartitionReader>map(ReplicaReader::new)
-                .orElseGet(() -> new LeaderReader(broker, topic, partition));
+                .orElseGet(() -> new LeaderReader(broker, topic, partition, Duration.ofSeconds(10)));
     }
 
     int partition();

@@ -1,4 +1,4 @@
-package io.barnabas.net.share;
+package io.barnabas.net.topic;
 
 import io.barnabas.log.LogSlice;
 import io.barnabas.log.PartitionReplica;

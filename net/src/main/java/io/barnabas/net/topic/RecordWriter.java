@@ -1,7 +1,8 @@
-package io.barnabas.net.kafka;
+package io.barnabas.net.topic;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.Peers.Visitor;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.barnabas.net.http;
+package io.barnabas.net.topic;
 
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -23,7 +23,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Reads a partition from its leader, as a consumer would. */
-record LeaderReader(Broker broker, TopicInfo topic, int partition) implements PartitionReader {
+record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration timeout) implements PartitionReader {
 
     /** The last version of Fetch in which topics have names. */
     private static final short FETCH_VERSION = 12;
@@ -33,7 +33,6 @@ record LeaderReader(Broker broker, TopicInfo topic, int partition) implements Pa
     private static final long LATEST = -1;
     private static final int NO_SESSION = -1;
     private static final int CLIENT = -1;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     @Override
     public Bounds bounds() throws IOException {
@@ -100,7 +99,7 @@ record LeaderReader(Broker broker, TopicInfo topic, int partition) implements Pa
                 .node(leader)
                 .orElseThrow(() -> new IOException(topic.name() + "-" + partition + " has no leader now"));
         try {
-            return broker.peers().ask(node, version, request, PATIENCE).join();
+            return broker.peers().ask(node, version, request, timeout).join();
         } catch (CompletionException e) {
             throw new IOException("node " + leader + " gives no answer: " + Causes.message(e), e);
         }
