@@ -71,6 +71,10 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.pcollections</groupId>
+      <artifactId>pcollections</artifactId>
+    </dependency>
     <!-- The formats of the schema registry. -->
     <dependency>
       <groupId>org.apache.avro</groupId>

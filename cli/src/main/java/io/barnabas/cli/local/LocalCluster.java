@@ -95,7 +95,8 @@ public final class LocalCluster {
                         home.resolve(LocalNode.SETTINGS),
                         "# A node of a local cluster, written by 'barnabas quorum bootstrap'.\n"
                                 + settings(id, count, voters, address(port), address(raft), address(raft + 1))
-                                + "http.listener=" + address(httpPort(id, port)) + "\n");
+                                + "http.listener=" + address(httpPort(id, port)) + "\n"
+                                + "schema.registry.listener=" + address(registryPort(port)) + "\n");
                 DataDirectory.format(home.resolve("data"), new DataDirectory.Identity(clusterId, id));
                 nodes.add(LocalNode.of(home));
             }
@@ -159,10 +160,23 @@ public final class LocalCluster {
         return Math.max(0, port - 2 * id);
     }
 
+    /** Returns the port of a node's schema registry: 8081, where clients look for one, beside the usual 9092. */
+    private static int registryPort(int port) {
+        return Math.max(0, port - (9092 - 8081));
+    }
+
     /** Returns the address of the first node's console. */
     public String console() {
         LocalNode first = nodes.getFirst();
         return (isSecure() ? "https://" : "http://") + address(httpPort(first.id(), first.port()));
+    }
+
+    /** Returns the URL of the first node's schema registry; a cluster of an earlier release has no port for it. */
+    public String schemaRegistry() {
+        LocalNode first = nodes.getFirst();
+        return first.schemaRegistry()
+                .map(address -> (isSecure() ? "https://" : "http://") + address)
+                .orElse(console() + "/schema-registry");
     }
 
     /**

@@ -42,12 +42,7 @@ public record LocalNode(int id, Path home, int port) {
     private static final Pattern LISTENER_PORT = Pattern.compile(".*:(\\d+)");
 
     static LocalNode of(Path home) {
-        Properties settings;
-        try {
-            settings = PropertiesText.read(home.resolve(SETTINGS));
-        } catch (IOException e) {
-            throw new CommandFailedException("cannot read " + home.resolve(SETTINGS) + ": " + Failures.line(e), e);
-        }
+        Properties settings = read(home);
         Matcher port = LISTENER_PORT.matcher(settings.getProperty("listeners", ""));
         if (!port.matches()) {
             throw new CommandFailedException(home.resolve(SETTINGS) + " names no port in 'listeners'");
@@ -56,6 +51,19 @@ public record LocalNode(int id, Path home, int port) {
                 Integer.parseInt(settings.getProperty("node.id")),
                 home.toAbsolutePath(),
                 Integer.parseInt(port.group(1)));
+    }
+
+    private static Properties read(Path home) {
+        try {
+            return PropertiesText.read(home.resolve(SETTINGS));
+        } catch (IOException e) {
+            throw new CommandFailedException("cannot read " + home.resolve(SETTINGS) + ": " + Failures.line(e), e);
+        }
+    }
+
+    /** Returns the address of the node's schema registry, if it has one of its own. */
+    Optional<String> schemaRegistry() {
+        return Optional.ofNullable(read(home).getProperty("schema.registry.listener"));
     }
 
     public Path settings() {

@@ -97,6 +97,7 @@ final class QuorumBootstrapCommand implements Runnable {
                 (System.nanoTime() - start) / (double) TimeUnit.SECONDS.toNanos(1));
         out.println("bootstrap servers: " + cluster.bootstrap());
         out.println("console:           " + cluster.console());
+        out.println("schema registry:   " + cluster.schemaRegistry());
         if (cluster.isSecure()) {
             out.println("user admin:        " + cluster.clientSettings()
                     + (KnownClusters.find(cluster.bootstrap()).isPresent()

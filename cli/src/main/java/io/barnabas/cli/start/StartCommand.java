@@ -105,6 +105,7 @@ public final class StartCommand implements Runnable {
         PrintWriter out = spec.commandLine().getOut();
         out.println("Barnabas serves Kafka clients at " + cluster.bootstrap());
         out.println("Console: " + cluster.console());
+        out.println("Schema registry: " + cluster.schemaRegistry());
         out.println("Data:    " + cluster.directory().toAbsolutePath());
         out.println();
         out.println("Try in another terminal:");

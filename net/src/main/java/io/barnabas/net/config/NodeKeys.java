@@ -149,6 +149,10 @@ public final class NodeKeys {
     public static final Setting<HostPort> HTTP_LISTENER = HTTP.add("http.listener", hostPort(), "127.0.0.1:9090", """
             Address of the console, /metrics, /health/live and /health/ready. It is encrypted when a listener for clients has
             SSL, and asks for a login when one has SASL. When the port is taken, the node goes on without it, and says so.""");
+    public static final Setting<HostPort> SCHEMA_REGISTRY_LISTENER =
+            HTTP.optional("schema.registry.listener", hostPort(), "127.0.0.1:8081", """
+            Address of the schema registry, with the encryption and the logins of http.listener. When the port is taken, the
+            node goes on without it, and says so. Set or not, the registry is also at /schema-registry of http.listener.""");
     public static final Setting<List<String>> HTTP_ALLOWED_HOSTS = HTTP.add(
             "http.allowed.hosts",
             items("names with commas between", names -> names.stream().noneMatch(name -> name.contains(":"))),

@@ -150,6 +150,17 @@ public final class TopicConfigs {
             Id of the cluster of which the topic is a copy, as 'barnabas follow' sets it. Clients cannot write to it
             meanwhile.""");
 
+    public static final Setting<Boolean> KEY_SCHEMA_VALIDATION = schemaValidation("key");
+    public static final Setting<String> KEY_SUBJECT_STRATEGY = subjectStrategy("key");
+    public static final Setting<Boolean> VALUE_SCHEMA_VALIDATION = schemaValidation("value");
+    public static final Setting<String> VALUE_SUBJECT_STRATEGY = subjectStrategy("value");
+    public static final Setting<String> SCHEMA_CONTEXT = TOPIC.add(
+            "confluent.schema.validation.context.name",
+            text("default, or the name of a context", value -> true),
+            "default",
+            """
+            Context of the schema registry in which the records' schemas are looked up.""");
+
     private static final ValueType<List<String>> REPLICAS = items(
             "*, or PARTITION:NODE with commas between",
             items -> items.equals(List.of("*")) || items.stream().allMatch(item -> item.matches("\\d+:\\d+")));
@@ -193,6 +204,27 @@ public final class TopicConfigs {
     private static <T> Setting<T> both(
             String name, String nodeName, ValueType<T> type, Object defaultValue, String description) {
         return TOPIC.overriding(DEFAULTS.add(nodeName, type, defaultValue, description), name);
+    }
+
+    private static Setting<Boolean> schemaValidation(String side) {
+        return TOPIC.add(
+                "confluent." + side + ".schema.validation",
+                bool(),
+                false,
+                "Whether a record is refused unless its " + side
+                        + " is null or has the id of a schema of its subject.");
+    }
+
+    private static Setting<String> subjectStrategy(String side) {
+        String serializers = "io.confluent.kafka.serializers.subject.";
+        return TOPIC.add(
+                "confluent." + side + ".subject.name.strategy",
+                text(
+                        "TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy, with or without the package",
+                        name -> name.replace(serializers, "").matches("(Topic|Record|TopicRecord)NameStrategy")),
+                serializers + "TopicNameStrategy",
+                "Subject of a record's " + side + ": TOPIC-" + side
+                        + ", the name of the record's type, or TOPIC-NAME.");
     }
 
     private static Setting<Integer> level(String codec, ValueType<Integer> type, int defaultValue) {

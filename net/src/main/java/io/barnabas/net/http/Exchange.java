@@ -38,10 +38,12 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
 
     private final Supplier<Front> front;
+    private final String prefix;
     private final ConnectionLimit limit;
 
     /** @param limit the limit of connections, which does not close this one while a request is answered */
-    Exchange(Supplier<Front> front, ConnectionLimit limit) {
+    Exchange(Supplier<Front> front, String prefix, ConnectionLimit limit) {
+        this.prefix = prefix;
         this.front = front;
         this.limit = limit;
     }
@@ -60,7 +62,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             return;
         }
         HttpMethod method = request.method();
-        String uri = request.uri();
+        String uri = prefix + request.uri();
         HttpHeaders headers = request.headers().copy();
         byte[] body = ByteBufUtil.getBytes(request.content());
         Thread.ofVirtual()
@@ -88,6 +90,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             String principal = asked.admit(decoded.path(), headers, remote);
             return asked.answer(new PageRequest(
                     method.equals(HttpMethod.HEAD) ? HttpMethod.GET : method,
+                    uri,
                     decoded.path(),
                     decoded.parameters(),
                     headers.get(HttpHeaderNames.ACCEPT, ""),
@@ -95,16 +98,20 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
                     principal,
                     remote));
         } catch (RefusedException e) {
-            return Reply.text(e.status(), Causes.message(e));
+            return refusal(uri, e.status(), Causes.message(e));
         } catch (IllegalArgumentException e) {
-            return Reply.text(400, "this is no request that can be read: " + e.getMessage());
+            return refusal(uri, 400, "this is no request that can be read: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Reply.text(503, "the node stops");
+            return refusal(uri, 503, "the node stops");
         } catch (IOException | RuntimeException e) {
             LOG.warn("{} {} of {} failed", method, uri, remote, e);
-            return Reply.text(500, "this failed; the node's log says why");
+            return refusal(uri, 500, "this failed; the node's log says why");
         }
+    }
+
+    private static Reply refusal(String uri, int status, String message) {
+        return uri.startsWith(RegistryPage.PATH) ? RegistryPage.refusal(status, message) : Reply.text(status, message);
     }
 
     private void send(ChannelHandlerContext channel, Reply reply, HttpVersion version, boolean headersOnly) {

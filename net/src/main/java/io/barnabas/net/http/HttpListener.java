@@ -52,7 +52,9 @@ public final class HttpListener implements AutoCloseable {
     private final InetSocketAddress address;
     private volatile Front front;
 
-    private HttpListener(String host, int port, Optional<ListenerTls> tls, Front first) throws IOException {
+    /** @param prefix is put before the path of every request */
+    private HttpListener(String host, int port, Optional<ListenerTls> tls, Front first, String prefix)
+            throws IOException {
         this.front = first;
         ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
@@ -74,7 +76,7 @@ public final class HttpListener implements AutoCloseable {
                                 .addLast(new HttpContentCompressor())
                                 .addLast(new HttpObjectAggregator(MOST_BODY_BYTES))
                                 .addLast(new FlowControlHandler())
-                                .addLast(new Exchange(() -> front, limit));
+                                .addLast(new Exchange(() -> front, prefix, limit));
                     }
                 })
                 .bind(host, port)
@@ -98,7 +100,17 @@ public final class HttpListener implements AutoCloseable {
      */
     public static HttpListener bind(String host, int port, Optional<ListenerTls> tls, Supplier<String> reason)
             throws IOException {
-        return new HttpListener(host, port, tls, new Notice(reason));
+        return new HttpListener(host, port, tls, new Notice(reason), "");
+    }
+
+    /**
+     * Binds a port that serves only the schema registry of these pages.
+     *
+     * @throws IOException when the port is taken or the address is not this machine's
+     */
+    public static HttpListener bindRegistry(String host, int port, Optional<ListenerTls> tls, Router site)
+            throws IOException {
+        return new HttpListener(host, port, tls, site, RegistryPage.PATH);
     }
 
     /** Serves these pages from now on. */

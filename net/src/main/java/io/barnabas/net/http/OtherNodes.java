@@ -6,6 +6,7 @@ import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -56,14 +57,27 @@ final class OtherNodes {
                 .build();
     }
 
+    /** Returns a request with its method and its body. */
+    static PageQuestion whole(PageRequest visit) {
+        return question(visit).toBuilder()
+                .setMethod(visit.method().name())
+                .setUri(visit.uri())
+                .setBody(ByteString.copyFrom(visit.body()))
+                .build();
+    }
+
     static PageRequest visit(PageQuestion question) {
+        boolean isWhole = !question.getMethod().isEmpty();
         return new PageRequest(
-                HttpMethod.GET,
+                isWhole ? HttpMethod.valueOf(question.getMethod()) : HttpMethod.GET,
+                isWhole ? question.getUri() : question.getPath(),
                 question.getPath(),
-                question.getQueryMap().entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, part -> List.of(part.getValue()))),
+                isWhole
+                        ? new QueryStringDecoder(question.getUri()).parameters()
+                        : question.getQueryMap().entrySet().stream()
+                                .collect(Collectors.toMap(Map.Entry::getKey, part -> List.of(part.getValue()))),
                 "",
-                new byte[0],
+                question.getBody().toByteArray(),
                 question.getPrincipal(),
                 new InetSocketAddress(InetAddress.ofLiteral(question.getAddress()), 0));
     }

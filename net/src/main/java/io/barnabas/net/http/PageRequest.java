@@ -9,6 +9,7 @@ import java.util.Optional;
 /**
  * One HTTP request.
  *
+ * @param uri the path and the query, not decoded
  * @param path the path without the query, beginning with a slash
  * @param query the part after the question mark, by name
  * @param accept the media types that the client accepts
@@ -16,6 +17,7 @@ import java.util.Optional;
  */
 record PageRequest(
         HttpMethod method,
+        String uri,
         String path,
         Map<String, List<String>> query,
         String accept,

@@ -10,6 +10,7 @@ import io.barnabas.net.login.Mechanisms;
 import io.barnabas.net.metrics.NodeMetrics;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
+import io.barnabas.net.schema.SchemaRegistry;
 import io.barnabas.net.text.Causes;
 import io.barnabas.net.tls.ListenerTls;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -41,6 +42,7 @@ public final class Router implements Front {
     private final NavigableMap<String, Page> pages = new TreeMap<>();
 
     private final History history;
+    private final RegistryPage registry;
     private final OtherNodes others;
     private final KnownHosts hosts;
     private final Optional<Mechanisms> logins;
@@ -61,11 +63,14 @@ public final class Router implements Front {
             NodeMetrics metrics,
             AccessControl control,
             DecompressionBudget unpacking,
+            SchemaRegistry schemas,
             Optional<Mechanisms> logins,
             List<String> allowedHosts) {
         History history = new History(broker, control);
+        RegistryPage registry = new RegistryPage(broker, schemas, control);
         return new Router(
                 history,
+                registry,
                 Map.ofEntries(
                         Map.entry("/", new AssetsPage()),
                         Map.entry(ManualPage.PATH, new ManualPage()),
@@ -73,6 +78,7 @@ public final class Router implements Front {
                         Map.entry(MetricsPage.PATH, new MetricsPage(metrics, control)),
                         Map.entry(KafkaPage.PATH, new KafkaPage(broker)),
                         Map.entry(History.PATH, history),
+                        Map.entry(RegistryPage.PATH, registry),
                         Map.entry(ClientsPage.PATH, new ClientsPage(broker.reports(), control)),
                         Map.entry(RecordsPage.PATH, new RecordsPage(broker, control, unpacking)),
                         Map.entry(QueuePage.PATH, new QueuePage(broker)),
@@ -84,12 +90,14 @@ public final class Router implements Front {
 
     private Router(
             History history,
+            RegistryPage registry,
             Map<String, Page> pages,
             OtherNodes others,
             KnownHosts hosts,
             Optional<Mechanisms> logins) {
         this.hosts = hosts;
         this.history = history;
+        this.registry = registry;
         this.others = others;
         this.pages.putAll(pages);
         this.logins = logins;
@@ -186,7 +194,10 @@ public final class Router implements Front {
     public PageAnswer answer(PageQuestion question) {
         try {
             try {
-                return OtherNodes.answer(answer(OtherNodes.visit(question)));
+                return OtherNodes.answer(
+                        question.getMethod().isEmpty()
+                                ? answer(OtherNodes.visit(question))
+                                : registry.answerForwarded(OtherNodes.visit(question)));
             } catch (RefusedException e) {
                 return OtherNodes.answer(Reply.text(e.status(), Causes.message(e)));
             }

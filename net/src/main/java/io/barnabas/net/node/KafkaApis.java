@@ -1,5 +1,6 @@
 package io.barnabas.net.node;
 
+import io.barnabas.log.DecompressionBudget;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.net.kafka.Api;
 import io.barnabas.net.kafka.ApiHandler;
@@ -81,6 +82,8 @@ import io.barnabas.net.kafka.handler.transaction.EndTxnHandler;
 import io.barnabas.net.kafka.handler.transaction.InitProducerIdHandler;
 import io.barnabas.net.kafka.handler.transaction.ListTransactionsHandler;
 import io.barnabas.net.kafka.handler.transaction.WriteTxnMarkersHandler;
+import io.barnabas.net.schema.SchemaRegistry;
+import io.barnabas.net.schema.SchemaValidation;
 import io.barnabas.net.share.ShareSessions;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +121,11 @@ public final class KafkaApis {
      * @param logins threads that check passwords
      */
     public static ApiTable of(Broker broker, Executor logins) {
+        return of(broker, new SchemaRegistry(broker, DecompressionBudget.alone()), logins);
+    }
+
+    /** Returns the same APIs with the registry that the node serves over HTTP. */
+    static ApiTable of(Broker broker, SchemaRegistry schemas, Executor logins) {
         MetadataHandler metadata = new MetadataHandler(broker);
         List<Api<?, ?>> served = new ArrayList<>(List.of(
                 api(
@@ -125,7 +133,7 @@ public final class KafkaApis {
                         3,
                         13,
                         Gate.transaction(Operation.WRITE, ProduceRequestData::transactionalId),
-                        new ProduceHandler(broker)),
+                        new ProduceHandler(broker, new SchemaValidation(schemas))),
                 api(ApiKeys.FETCH, 4, 18, Gate.open(), new FetchHandler(broker)),
                 api(ApiKeys.LIST_OFFSETS, 1, 11, Gate.open(), new ListOffsetsHandler(broker)),
                 longApi(ApiKeys.DELETE_RECORDS, 0, 2, Gate.open(), new DeleteRecordsHandler(broker)),

@@ -34,6 +34,7 @@ import io.barnabas.net.metrics.NodeMetrics;
 import io.barnabas.net.quota.ClientQuotas;
 import io.barnabas.net.raft.RaftTransport;
 import io.barnabas.net.raft.ReplicaLinks;
+import io.barnabas.net.schema.SchemaRegistry;
 import io.barnabas.net.telemetry.ClientReports;
 import io.barnabas.net.text.Causes;
 import io.barnabas.net.tls.Certificates;
@@ -185,8 +186,10 @@ public final class Node implements AutoCloseable {
         NodeBroker broker = broker(quorum, groups, host, links, clients, encrypted);
         AccessControl access = new AccessControl(
                 config.clients().access(), () -> quorum.image().security().rules());
-        List<KafkaListener> listeners = listeners(broker, access, clients, files, settings);
-        Router pages = pages(broker, access, listeners);
+        DecompressionBudget unpacking = new DecompressionBudget(memory.unpacking());
+        SchemaRegistry schemas = new SchemaRegistry(broker, unpacking);
+        List<KafkaListener> listeners = listeners(broker, schemas, access, clients, files, settings);
+        Router pages = pages(broker, schemas, unpacking, access, listeners);
 
         obstacle = "the node starts: it waits for a majority of the metadata quorum";
         Membership member = membership(directories.metadata(), quorum, host, control);
@@ -209,6 +212,9 @@ public final class Node implements AutoCloseable {
 
         startDuties(quorum, host, control);
         site.open(pages);
+        if (config.http().registry().isPresent()) {
+            site.openRegistry(config.http().registry().get(), encrypted.first(), pages);
+        }
         stopSteps.add("leadership", () -> handOver(quorum, host));
         synchronized (stopSteps) {
             serving = true;
@@ -463,6 +469,7 @@ public final class Node implements AutoCloseable {
     /** Creates the Kafka listeners, without binding their ports yet. */
     private List<KafkaListener> listeners(
             NodeBroker broker,
+            SchemaRegistry schemas,
             AccessControl access,
             CompletableFuture<PeerRequests.Answers> peers,
             FileNeeds files,
@@ -472,7 +479,7 @@ public final class Node implements AutoCloseable {
                 "max.connections", () -> configAt(broker.quorum().image()).maxConnections(), files.forClients());
         KafkaEventLoops loops = new KafkaEventLoops(config.sockets().threads());
         stopSteps.add("the event loops", loops::close);
-        ApiTable apis = KafkaApis.of(broker, loops.logins());
+        ApiTable apis = KafkaApis.of(broker, schemas, loops.logins());
         peers.complete(new PeerRequests.Answers(apis, loops, memory.clients(), access));
         Mechanisms mechanisms = ClientSecurity.mechanisms(config, broker.quorum());
         ClientQuotas quotas = ClientSecurity.quotas(config, broker.quorum(), settings);
@@ -515,7 +522,12 @@ public final class Node implements AutoCloseable {
     }
 
     /** Creates the pages of the console and the metrics. Their users are those of the Kafka listeners. */
-    private Router pages(NodeBroker broker, AccessControl access, List<KafkaListener> listeners) {
+    private Router pages(
+            NodeBroker broker,
+            SchemaRegistry schemas,
+            DecompressionBudget unpacking,
+            AccessControl access,
+            List<KafkaListener> listeners) {
         Map<String, IntSupplier> connections = new TreeMap<>();
         listeners.forEach(listener -> connections.put(listener.name(), listener::connections));
         boolean hasLogins = config.listeners().stream().anyMatch(ProtectedListener::hasLogins);
@@ -523,7 +535,8 @@ public final class Node implements AutoCloseable {
                 broker,
                 new NodeMetrics(broker, connections, certificates, config.http().byPartition()),
                 access,
-                new DecompressionBudget(memory.unpacking()),
+                unpacking,
+                schemas,
                 hasLogins
                         ? Optional.of(new Mechanisms(
                                 Mechanisms.Settings.PASSWORDS,

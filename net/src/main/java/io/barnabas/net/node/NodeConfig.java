@@ -119,10 +119,12 @@ public record NodeConfig(
      * The console and the metrics, which are served over HTTP.
      *
      * @param listener {@code http.listener}
+     * @param registry {@code schema.registry.listener}
      * @param allowedHosts {@code http.allowed.hosts}
      * @param byPartition {@code metrics.by.partition}
      */
-    public record Http(HostPort listener, List<String> allowedHosts, boolean byPartition) {}
+    public record Http(
+            HostPort listener, Optional<HostPort> registry, List<String> allowedHosts, boolean byPartition) {}
 
     /**
      * Authentication and authorization of clients.

@@ -105,6 +105,7 @@ final class NodeConfigReader {
                         get(NodeKeys.LISTENERS).stream().map(this::withProtocol).toList()),
                 new NodeConfig.Http(
                         get(NodeKeys.HTTP_LISTENER),
+                        NodeKeys.SCHEMA_REGISTRY_LISTENER.find(settings),
                         get(NodeKeys.HTTP_ALLOWED_HOSTS).stream()
                                 .filter(name -> !name.isEmpty())
                                 .toList(),
@@ -191,7 +192,7 @@ final class NodeConfigReader {
             }
         }
         problems.addAll(security.problems(
-                get(NodeKeys.HTTP_LISTENER),
+                httpListeners(),
                 listeners.stream()
                         .filter(listener -> protocols.containsKey(listener.name()))
                         .map(this::withProtocol)
@@ -333,13 +334,23 @@ final class NodeConfigReader {
     private HostPort nextFree(HostPort metadata) {
         List<HostPort> taken = Stream.concat(
                         get(NodeKeys.LISTENERS).stream().map(ListenerAddress::address),
-                        Stream.of(get(NodeKeys.HTTP_LISTENER)))
+                        httpListeners().values().stream())
                 .toList();
         HostPort next = new HostPort(metadata.host(), metadata.port() + 1);
         while (taken.stream().anyMatch(next::overlaps)) {
             next = new HostPort(next.host(), next.port() + 1);
         }
         return next;
+    }
+
+    /** Returns the addresses at which HTTP is served, by their keys. */
+    private Map<String, HostPort> httpListeners() {
+        Map<String, HostPort> listeners =
+                new TreeMap<>(Map.of(NodeKeys.HTTP_LISTENER.name(), get(NodeKeys.HTTP_LISTENER)));
+        NodeKeys.SCHEMA_REGISTRY_LISTENER
+                .find(settings)
+                .ifPresent(address -> listeners.put(NodeKeys.SCHEMA_REGISTRY_LISTENER.name(), address));
+        return listeners;
     }
 
     private List<Path> logDirs() {

@@ -1,5 +1,6 @@
 package io.barnabas.net.node;
 
+import io.barnabas.net.config.HostPort;
 import io.barnabas.net.http.HttpListener;
 import io.barnabas.net.http.Router;
 import io.barnabas.net.proto.PageAnswer;
@@ -57,6 +58,20 @@ final class NodeSite {
         if (listener.isPresent()) {
             listener.get().open(router);
             stopSteps.add("the pages", () -> listener.get().shut(obstacle));
+        }
+    }
+
+    /**
+     * Serves the schema registry at a port of its own. It is bound only now and closed early: clients whose connection is refused
+     * try their next URL.
+     */
+    void openRegistry(HostPort address, Optional<ListenerTls> tls, Router router) throws NodeStartException {
+        try {
+            HttpListener bound = HttpListener.bindRegistry(address.host(), address.port(), tls, router);
+            stopSteps.add("the schema registry", bound::close);
+            LOG.info("schema registry: {}://{}", tls.isPresent() ? "https" : "http", address);
+        } catch (IOException e) {
+            LOG.warn("no port for the schema registry: {}; set schema.registry.listener to a free one", e.getMessage());
         }
     }
 

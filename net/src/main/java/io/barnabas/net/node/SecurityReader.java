@@ -3,7 +3,6 @@ package io.barnabas.net.node;
 import io.barnabas.net.access.AccessControl;
 import io.barnabas.net.config.HostPort;
 import io.barnabas.net.config.ListenerKey;
-import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.SecurityKeys;
 import io.barnabas.net.config.Setting;
 import io.barnabas.net.login.Kerberos;
@@ -34,7 +33,7 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
             List.of(SecurityKeys.RAFT_CERTIFICATE_CHAIN, SecurityKeys.RAFT_PRIVATE_KEY, SecurityKeys.RAFT_TRUSTED);
 
     /** Returns what is wrong with the settings, given the console's address and the listeners for clients. */
-    List<String> problems(HostPort console, List<ProtectedListener> listeners) {
+    List<String> problems(Map<String, HostPort> http, List<ProtectedListener> listeners) {
         List<String> problems = new ArrayList<>();
         for (ProtectedListener listener : listeners) {
             Map<String, String> tls = ListenerKey.tlsOf(listener.name(), settings);
@@ -73,12 +72,14 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
         }
         boolean consoleAsksWho = listeners.stream().anyMatch(ProtectedListener::hasLogins)
                 && listeners.stream().anyMatch(ProtectedListener::isEncrypted);
-        if (!console.isLoopback() && !consoleAsksWho && !isInsecure()) {
-            problems.add(NodeKeys.HTTP_LISTENER.name() + "=" + console
-                    + " is refused: other machines reach it, and users do not have to"
-                    + " log in. Make the cluster secure, which 'barnabas quorum format --secure' does, or set "
-                    + SecurityKeys.INSECURE_LISTENERS.name() + "=true");
-        }
+        http.forEach((key, address) -> {
+            if (!address.isLoopback() && !consoleAsksWho && !isInsecure()) {
+                problems.add(key + "=" + address
+                        + " is refused: other machines reach it, and users do not have to"
+                        + " log in. Make the cluster secure, which 'barnabas quorum format --secure' does, or set "
+                        + SecurityKeys.INSECURE_LISTENERS.name() + "=true");
+            }
+        });
         return problems;
     }
 

@@ -17,6 +17,7 @@ import io.barnabas.net.kafka.testing.FakeBroker;
 import io.barnabas.net.kafka.testing.ServedBroker;
 import io.barnabas.net.login.Mechanisms;
 import io.barnabas.net.metrics.NodeMetrics;
+import io.barnabas.net.schema.SchemaRegistry;
 import io.barnabas.net.tls.Authority;
 import io.barnabas.net.tls.Certificates;
 import java.io.IOException;
@@ -102,7 +103,13 @@ class RouterTest {
         NodeMetrics metrics = new NodeMetrics(broker, Map.of("PLAINTEXT", served::connections), certificates, true);
         HttpListener bound = HttpListener.bind("127.0.0.1", 0, Optional.empty(), () -> "the node starts");
         bound.open(Router.of(
-                broker, metrics, control, DecompressionBudget.alone(), logins, List.of("barnabas.example.org")));
+                broker,
+                metrics,
+                control,
+                DecompressionBudget.alone(),
+                new SchemaRegistry(broker, DecompressionBudget.alone()),
+                logins,
+                List.of("barnabas.example.org")));
         return bound;
     }
 

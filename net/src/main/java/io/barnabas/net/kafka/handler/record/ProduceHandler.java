@@ -24,6 +24,7 @@ import io.barnabas.net.kafka.TopicTraffic;
 import io.barnabas.net.kafka.handler.HashFloodSafe;
 import io.barnabas.net.kafka.handler.NodeEndpoints;
 import io.barnabas.net.kafka.handler.Partitions;
+import io.barnabas.net.schema.SchemaValidation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -61,11 +62,13 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
     private static final long NO_APPEND_TIME = -1;
 
     private final Broker broker;
+    private final SchemaValidation schemas;
     private final Partitions partitions;
     private final TransactionVerifier entrance;
     private final TurnedAwayBatches turnedAway = new TurnedAwayBatches(System::nanoTime);
 
-    public ProduceHandler(Broker broker) {
+    public ProduceHandler(Broker broker, SchemaValidation schemas) {
+        this.schemas = schemas;
         this.broker = broker;
         this.partitions = new Partitions(broker);
         this.entrance = new TransactionVerifier(broker.transactions());
@@ -193,7 +196,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                                 context.apiVersion() < FIRST_VERSION_THAT_ADDS_PARTITIONS))
                         .orElse(ProducerContext.NONE);
                 CompletableFuture<AppendOutcome> append = copied.isEmpty()
-                        ? led.replica().append(batch, acks, producer, held.another()::giveBack)
+                        ? led.replica()
+                                .append(batch, acks, producer, schemas.validator(led.topic()), held.another()::giveBack)
                         : copy(led, copied, acks, held);
                 append.whenComplete((outcome, error) -> held.giveBack());
                 TopicTraffic.Counts counts = broker.traffic().of(led.topic().name());

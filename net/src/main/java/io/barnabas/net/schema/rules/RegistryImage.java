@@ -1,0 +1,192 @@
+package io.barnabas.net.schema.rules;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.HashTreePMap;
+import org.pcollections.HashTreePSet;
+import org.pcollections.PMap;
+import org.pcollections.PSet;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/** The state of the registry: the records of {@code _schemas} up to some offset, applied in order. Immutable. */
+public final class RegistryImage {
+    public static final RegistryImage EMPTY =
+            new RegistryImage(SchemaIndex.EMPTY, TreePMap.empty(), HashTreePMap.empty(), 0);
+
+    /** Bytes of heap for a byte of JSON that is held as a tree or in indexes, as an estimate. */
+    private static final int TREE_FACTOR = 10;
+
+    private final SchemaIndex schemas;
+    private final PSortedMap<String, Stored> records;
+    private final PMap<String, Integer> maxIds;
+    private final long bytes;
+
+    /**
+     * The newest record of a key.
+     *
+     * @param keys the spellings in which the key stands in the topic
+     * @param value empty for a schema, which the index holds
+     */
+    private record Stored(PSet<String> keys, Optional<ObjectNode> value, long bytes) {}
+
+    private RegistryImage(
+            SchemaIndex schemas, PSortedMap<String, Stored> records, PMap<String, Integer> maxIds, long bytes) {
+        this.schemas = schemas;
+        this.records = records;
+        this.maxIds = maxIds;
+        this.bytes = bytes;
+    }
+
+    /**
+     * Applies a record. One of an unknown type changes nothing.
+     *
+     * @param value null for a tombstone
+     * @throws IOException when the record is none of a registry, or gives an id to a second schema
+     */
+    public RegistryImage apply(byte[] key, byte @Nullable [] value, long timestampMs) throws IOException {
+        ObjectNode fields = Json.parse(key);
+        Optional<ObjectNode> json = value == null ? Optional.empty() : Optional.of(Json.parse(value));
+        Subject subject = Subject.parse(Json.text(fields, "subject"));
+        String type = Json.text(fields, "keytype");
+        Optional<String> canonical = RecordKeys.canonical(fields);
+        if (canonical.isEmpty()) {
+            return json.map(event -> applyEvent(type, subject, event)).orElse(this);
+        }
+        String spelling = new String(key, StandardCharsets.UTF_8);
+        long size = (long) TREE_FACTOR * (key.length + (value == null ? 0 : value.length));
+        if (!type.equals(RecordKeys.SCHEMA)) {
+            return json.isEmpty() ? remove(canonical.get()) : store(canonical.get(), spelling, json, size);
+        }
+        SubjectVersion version =
+                new SubjectVersion(subject, fields.path("version").asInt());
+        if (version.version() < 1) {
+            throw new IOException("a schema without a version");
+        }
+        if (json.isEmpty()) {
+            return without(version);
+        }
+        RegisteredSchema added = read(version, json.get(), timestampMs);
+        long text = added.schema().text().length();
+        return store(canonical.get(), spelling, Optional.empty(), size - (TREE_FACTOR - 2) * text)
+                .with(schemas.with(added))
+                .raise(subject.context(), added.id());
+    }
+
+    private RegisteredSchema read(SubjectVersion key, ObjectNode json, long timestampMs) throws IOException {
+        int id = json.path("id").asInt(-1);
+        Schema schema = Schema.of(json);
+        if (id < 0 || schema.text().isEmpty()) {
+            throw new IOException(key + " has no id or no schema");
+        }
+        for (RegisteredSchema known : schemas.withId(key.subject().context(), id)) {
+            if (!known.key().equals(key) && !known.schema().text().equals(schema.text())) {
+                throw new IOException(key + " has id " + id + ", which belongs to another schema");
+            }
+        }
+        return new RegisteredSchema(
+                key, id, schema.guid(), schema, json.path("deleted").asBoolean(), timestampMs);
+    }
+
+    private RegistryImage applyEvent(String type, Subject subject, ObjectNode event) {
+        RegistryImage next = this;
+        switch (type) {
+            case RecordKeys.NOOP ->
+                next = raise(Json.text(event, "context"), event.path("maxId").asInt());
+            case RecordKeys.DELETE_SUBJECT -> {
+                for (RegisteredSchema one : schemas.active(subject)) {
+                    if (one.version() <= event.path("version").asInt()) {
+                        next = next.with(next.schemas.with(one.softDeleted()));
+                    }
+                }
+            }
+            case RecordKeys.CLEAR_SUBJECT -> {
+                for (RegisteredSchema one : versionsUnder(subject)) {
+                    next = one.deleted() ? next.without(one.key()) : next;
+                }
+            }
+            default -> {}
+        }
+        return next;
+    }
+
+    private RegistryImage without(SubjectVersion version) {
+        return remove(RecordKeys.schema(version)).with(schemas.without(version));
+    }
+
+    private RegistryImage with(SchemaIndex changed) {
+        return new RegistryImage(changed, records, maxIds, bytes);
+    }
+
+    private RegistryImage raise(String context, int id) {
+        return id > maxId(context) ? new RegistryImage(schemas, records, maxIds.plus(context, id), bytes) : this;
+    }
+
+    private RegistryImage store(String key, String spelling, Optional<ObjectNode> value, long size) {
+        PSet<String> keys = HashTreePSet.from(spellings(key)).plus(spelling);
+        long total = size + (keys.size() - 1L) * 2 * spelling.length();
+        return new RegistryImage(
+                schemas, records.plus(key, new Stored(keys, value, total)), maxIds, remove(key).bytes + total);
+    }
+
+    private RegistryImage remove(String key) {
+        Stored stored = records.get(key);
+        return stored == null ? this : new RegistryImage(schemas, records.minus(key), maxIds, bytes - stored.bytes());
+    }
+
+    /** An estimate of the heap that the image takes. */
+    public long bytes() {
+        return bytes;
+    }
+
+    SchemaIndex schemas() {
+        return schemas;
+    }
+
+    /** Returns all versions of a subject, or of all subjects of a context. */
+    List<RegisteredSchema> versionsUnder(Subject scope) {
+        return scope.isContext()
+                ? schemas.bySubject().keySet().stream()
+                        .filter(scope::covers)
+                        .flatMap(subject -> schemas.versions(subject).stream())
+                        .toList()
+                : schemas.versions(scope);
+    }
+
+    /** The highest id that the context has ever given. */
+    int maxId(String context) {
+        return maxIds.getOrDefault(context, 0);
+    }
+
+    /** The default context, then all others. */
+    List<String> contexts() {
+        return Stream.concat(
+                        Stream.of(Subject.DEFAULT_CONTEXT),
+                        values(RecordKeys.prefix(RecordKeys.CONTEXT)).map(value -> Json.text(value, "context")))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the value of a config, a mode, a context or an association; callers must not change it. */
+    Optional<ObjectNode> value(String key) {
+        return Optional.ofNullable(records.get(key)).flatMap(Stored::value);
+    }
+
+    /** Returns the values of all keys with a prefix. */
+    Stream<ObjectNode> values(String prefix) {
+        return records.subMap(prefix, prefix + Character.MAX_VALUE).values().stream()
+                .flatMap(one -> one.value().stream());
+    }
+
+    /** Returns the spellings of a key in the topic. Each needs a tombstone, or compaction would bring its value back. */
+    Set<String> spellings(String key) {
+        Stored stored = records.get(key);
+        return stored == null ? Set.of() : stored.keys();
+    }
+}

@@ -1,0 +1,128 @@
+package io.barnabas.net.schema.rules;
+
+import io.barnabas.net.schema.format.ParsedSchema;
+import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.SchemaId;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.UUID;
+
+/** Parses schemas together with the schemas that they refer to, and finds the schema of a record. */
+public final class Resolver {
+    /** The longest chain of references. */
+    private static final int MAX_DEPTH = 100;
+
+    /** The most characters of a schema together with all that it refers to. */
+    private static final int MAX_CHARS = 4 << 20;
+
+    private final SchemaIndex schemas;
+    private final RegistryImage image;
+    private final Parsers parsers;
+
+    public Resolver(RegistryImage image, Parsers parsers) {
+        this.image = image;
+        this.schemas = image.schemas();
+        this.parsers = parsers;
+    }
+
+    /**
+     * The schema of a record.
+     *
+     * @param version one of the subjects and versions under which it is registered
+     */
+    public record Resolved(int id, SubjectVersion version, SchemaType type, ParsedSchema schema) {}
+
+    /**
+     * Finds the schema that a record names, among those that the user may read.
+     *
+     * @param subject the subject that the record's topic suggests, which decides between equal ids of several contexts
+     * @throws RegistryException when there is none, or it is invalid
+     */
+    public Resolved resolve(SchemaId id, Subject subject, Rights rights) {
+        RegisteredSchema found =
+                new Permissions(rights, schemas).readable(find(id, subject), id).getFirst();
+        ParsedSchema parsed = parse(found);
+        return new Resolved(
+                found.id(), found.key(), SchemaType.valueOf(found.schema().type()), parsed);
+    }
+
+    /** Returns the versions with an id, those of the subject first. A subject without a context may be in any. */
+    List<RegisteredSchema> find(SchemaId id, Subject subject) {
+        List<RegisteredSchema> found = switch (id) {
+            case SchemaId.Guid(UUID guid) -> schemas.withGuid(guid);
+            case SchemaId.Numeric(int number) ->
+                inAnyContext(subject).stream()
+                        .map(one -> schemas.withId(one.context(), number))
+                        .filter(versions -> versions.stream()
+                                .anyMatch(one -> one.subject().name().equals(subject.name())))
+                        .findFirst()
+                        .orElseGet(() -> schemas.withId(subject.context(), number));
+        };
+        return found.stream()
+                .sorted(Comparator.comparing(
+                                (RegisteredSchema one) -> !one.subject().name().equals(subject.name()))
+                        .thenComparing(RegisteredSchema::deleted))
+                .toList();
+    }
+
+    /** Returns the subject, and for one of the default context also its namesakes in the others. */
+    List<Subject> inAnyContext(Subject subject) {
+        return subject.context().equals(Subject.DEFAULT_CONTEXT)
+                ? image.contexts().stream()
+                        .map(context -> new Subject(context, subject.name()))
+                        .toList()
+                : List.of(subject);
+    }
+
+    ParsedSchema parse(RegisteredSchema registered) {
+        return parse(registered.schema(), registered.subject().context());
+    }
+
+    /** Parses a schema whose references count in this context. */
+    ParsedSchema parse(Schema schema, String context) {
+        SchemaType type = SchemaType.named(schema.type())
+                .orElseThrow(() -> invalid("its type '" + schema.type() + "' is none of AVRO, JSON and PROTOBUF"));
+        SequencedMap<String, String> references = new LinkedHashMap<>();
+        collect(schema, context, references, new HashSet<>(), 0);
+        if (schema.text().length()
+                        + references.values().stream().mapToLong(String::length).sum()
+                > MAX_CHARS) {
+            throw RegistryError.TOO_LARGE.because(
+                    "A schema with its references may have " + MAX_CHARS + " characters.");
+        }
+        try {
+            return parsers.parse(type, schema.text(), references);
+        } catch (SchemaException e) {
+            throw RegistryError.INVALID_SCHEMA.because("Invalid schema of type " + type + ": " + e.getMessage());
+        }
+    }
+
+    private void collect(Schema schema, String context, Map<String, String> texts, Set<String> seen, int depth) {
+        if (depth > MAX_DEPTH) {
+            throw invalid("its references are nested more than " + MAX_DEPTH + " deep");
+        }
+        for (Schema.Reference reference : schema.references()) {
+            if (seen.add(reference.name())) {
+                RegisteredSchema target = target(reference, context);
+                collect(target.schema(), target.subject().context(), texts, seen, depth + 1);
+                texts.put(reference.name(), target.schema().text());
+            }
+        }
+    }
+
+    RegisteredSchema target(Schema.Reference reference, String context) {
+        SubjectVersion key = reference.target(context);
+        return schemas.get(key)
+                .orElseThrow(() ->
+                        invalid("its reference '" + reference.name() + "' names " + key + ", which does not exist"));
+    }
+
+    private static RegistryException invalid(String reason) {
+        return RegistryError.INVALID_SCHEMA.because("Invalid schema: " + reason + ".");
+    }
+}
