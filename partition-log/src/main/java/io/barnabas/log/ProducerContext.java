@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 /** Tells a partition what only the node can find out about the producer of a batch. For any thread. */
 public interface ProducerContext {
 
-    /** A {@link Plain} context without a condition. */
-    ProducerContext NONE = new Plain(OptionalLong.empty());
+    /** The context of a batch that belongs to no transaction, from a producer that the node does not know. */
+    ProducerContext NONE = plain(OptionalLong.empty());
 
     /**
      * Has the coordinator of the producer's transaction note the partition, before any batch of the transaction is stored in
@@ -28,20 +28,26 @@ public interface ProducerContext {
 
     /** Returns the context of a batch that is stored at this offset or not at all. */
     static ProducerContext at(long offset) {
-        return new Plain(OptionalLong.of(offset));
+        return plain(OptionalLong.of(offset));
     }
 
-    /** The context of a batch that belongs to no transaction, from a producer that the node does not know. */
-    record Plain(OptionalLong expectedOffset) implements ProducerContext {
-        @Override
-        public CompletableFuture<Optional<AppendOutcome.Refused>> enterTransaction() {
-            return CompletableFuture.completedFuture(Optional.of(new AppendOutcome.Refused(
-                    AppendRefusal.NOT_IN_TRANSACTION, "the batch was sent without a transactional id")));
-        }
+    private static ProducerContext plain(OptionalLong expectedOffset) {
+        return new ProducerContext() {
+            @Override
+            public OptionalLong expectedOffset() {
+                return expectedOffset;
+            }
 
-        @Override
-        public boolean isEarlierBatchMissing() {
-            return false;
-        }
+            @Override
+            public CompletableFuture<Optional<AppendOutcome.Refused>> enterTransaction() {
+                return CompletableFuture.completedFuture(Optional.of(new AppendOutcome.Refused(
+                        AppendRefusal.NOT_IN_TRANSACTION, "the batch was sent without a transactional id")));
+            }
+
+            @Override
+            public boolean isEarlierBatchMissing() {
+                return false;
+            }
+        };
     }
 }

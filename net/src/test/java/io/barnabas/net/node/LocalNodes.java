@@ -26,6 +26,9 @@ final class LocalNodes implements AutoCloseable {
     /** Stands for the number of each node in the value of a setting. */
     static final String ID = "{id}";
 
+    /** Stands for a free port in the value of a setting, another one each time. */
+    static final String PORT = "{port}";
+
     private final String clusterId = ClusterId.random();
     private final Map<Integer, NodeConfig> configs = new TreeMap<>();
     private final Map<Integer, Node> running = new HashMap<>();
@@ -70,7 +73,11 @@ final class LocalNodes implements AutoCloseable {
                 settings.put("raft.listener", "127.0.0.1:" + ports.get(3 * id - 2));
             }
             String own = Integer.toString(id);
-            more.forEach((key, value) -> settings.put(key, value.replace(ID, own)));
+            more.forEach((key, value) -> settings.put(
+                    key,
+                    value.contains(PORT)
+                            ? value.replace(PORT, OwnPorts.take(1).getFirst().toString())
+                            : value.replace(ID, own)));
             NodeConfig config = NodeConfig.of(directory.resolve("node-" + id), settings);
             DataDirectories.format(config, clusterId);
             configs.put(id, config);

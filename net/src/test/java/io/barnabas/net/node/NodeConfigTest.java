@@ -140,6 +140,7 @@ class NodeConfigTest {
                         Map.entry("raft.listener", "(none)"),
                         Map.entry("partition.raft.listener", "(none)"),
                         Map.entry("http.listener", "127.0.0.1:9090"),
+                        Map.entry("schema.registry.listener", "(none)"),
                         Map.entry("metrics.by.partition", "true"),
                         Map.entry("ssl.keystore.location", "(none)"),
                         Map.entry("ssl.keystore.type", "PEM"),

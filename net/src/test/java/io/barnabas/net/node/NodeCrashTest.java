@@ -3,17 +3,29 @@ package io.barnabas.net.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.testing.OwnPorts;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -42,9 +54,12 @@ class NodeCrashTest {
     private final Map<Integer, NodeProcess> running = new TreeMap<>();
     private final List<String> bootstrap = new ArrayList<>();
 
+    private List<Integer> registries;
+
     @BeforeEach
     void startNodes() throws Exception {
-        List<Integer> ports = OwnPorts.take(9);
+        List<Integer> ports = OwnPorts.take(12);
+        registries = ports.subList(9, 12);
         String clusterId = ClusterId.random();
         String voters =
                 "1@127.0.0.1:%s,2@127.0.0.1:%s,3@127.0.0.1:%s".formatted(ports.get(3), ports.get(4), ports.get(5));
@@ -57,7 +72,9 @@ class NodeCrashTest {
                     listeners=PLAINTEXT://127.0.0.1:%s
                     quorum.voters=%s
                     partition.raft.listener=127.0.0.1:%s
-                    """.formatted(id, ports.get(id - 1), voters, ports.get(id + 5)));
+                    schema.registry.listener=127.0.0.1:%s
+                    """.formatted(
+                            id, ports.get(id - 1), voters, ports.get(id + 5), registries.get(id - 1)));
             DataDirectories.format(NodeConfig.read(settings(id)), clusterId);
             start(id);
         }
@@ -106,6 +123,85 @@ class NodeCrashTest {
             start(id);
         }
         assertThat(readAll()).containsExactlyElementsOf(acknowledged);
+    }
+
+    @Test
+    void noSchemaIdIsGivenTwiceWhenTheLeaderOfTheRegistryIsKilled() throws Exception {
+        Map<Integer, Integer> ids = new ConcurrentHashMap<>();
+        AtomicInteger next = new AtomicInteger();
+        // Registrations cannot all end before the kills.
+        Semaphore allowed = new Semaphore(400);
+        try (RegistryClient client = new RegistryClient();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", String.join(",", bootstrap)));
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Callable<Void> registering = () -> {
+                for (int n = next.getAndIncrement(); n < 1_000; n = next.getAndIncrement()) {
+                    allowed.acquire();
+                    ids.put(n, register(client, n));
+                }
+                return null;
+            };
+            List<Future<Void>> load =
+                    Stream.generate(() -> threads.submit(registering)).limit(6).toList();
+            try {
+                for (int before : List.of(300, 700)) {
+                    await().atMost(PATIENCE).ignoreExceptions().until(() -> liveNodes(admin) == 3);
+                    int leader = await().atMost(PATIENCE)
+                            .ignoreExceptions()
+                            .until(
+                                    () -> admin.describeTopics(List.of("_schemas"))
+                                            .allTopicNames()
+                                            .get()
+                                            .get("_schemas")
+                                            .partitions()
+                                            .getFirst()
+                                            .leader()
+                                            .id(),
+                                    id -> id > 0);
+                    await().atMost(PATIENCE).until(() -> ids.size() >= before);
+                    int seen = ids.size();
+                    allowed.release(400);
+                    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> ids.size() > seen + 10);
+                    running.remove(leader).kill();
+                    start(leader);
+                }
+                for (Future<Void> one : load) {
+                    one.get();
+                }
+            } finally {
+                threads.shutdownNow();
+            }
+
+            assertThat(ids.values()).hasSize(1_000).doesNotHaveDuplicates();
+            Map<String, Integer> expected = new HashMap<>();
+            ids.forEach((n, id) -> expected.put("s" + n + " 1 " + RegistryClient.schema("R" + n), id));
+            for (int port : registries) {
+                JsonNode all = await().atMost(PATIENCE)
+                        .ignoreExceptions()
+                        .until(() -> client.send(port, "GET", "/schemas", "").body(), body -> body.size() >= 1_000);
+                assertThat(all.valueStream()
+                                .collect(Collectors.toMap(
+                                        one -> one.path("subject").asText() + " " + one.path("version") + " "
+                                                + one.path("schema").asText(),
+                                        one -> one.path("id").asInt())))
+                        .isEqualTo(expected);
+            }
+        }
+    }
+
+    /** Registers a schema as a client with three URLs does: it tries the next one after a failure. */
+    private int register(RegistryClient client, int n) {
+        AtomicInteger attempt = new AtomicInteger(n);
+        return await().atMost(PATIENCE)
+                .pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(
+                        () -> client.register(registries.get(attempt.getAndIncrement() % 3), "s" + n, "R" + n),
+                        answer -> answer.status() < 500)
+                .body()
+                .required("id")
+                .asInt();
     }
 
     private Path settings(int id) {

@@ -10,18 +10,23 @@ import io.barnabas.log.RecordValidator;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.Batches;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.rules.RecordStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AppendIntakeTest {
 
@@ -80,6 +85,42 @@ class AppendIntakeTest {
         assertThat(List.of(converted, plain, another)).allMatch(CompletableFuture::isDone);
         take(AS_SENT, batch(4));
         assertThat(appended).containsExactly(1, 2, 3, 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nothingOvertakesABatchThatWaitsForItsValidator(boolean valid) {
+        CompletableFuture<Optional<AppendOutcome.Refused>> verdict = new CompletableFuture<>();
+        AppendOutcome.Refused refusal = new AppendOutcome.Refused(AppendRefusal.INVALID_BATCH, "no schema");
+        Set<Integer> inspected = new HashSet<>();
+        RecordValidator validator = new RecordValidator() {
+            @Override
+            public void inspect(RecordStream record) {
+                inspected.add(record.index());
+            }
+
+            @Override
+            public boolean isAccepted() {
+                return false;
+            }
+
+            @Override
+            public CompletableFuture<Optional<AppendOutcome.Refused>> verdict() {
+                return verdict;
+            }
+        };
+        CompletableFuture<AppendOutcome> waiting = intake.take(batch(3), AS_SENT, validator, this::append);
+        CompletableFuture<AppendOutcome> next = take(AS_SENT, batch(2));
+        work();
+        assertThat(inspected).containsExactlyInAnyOrder(0, 1, 2);
+        assertThat(appended).isEmpty();
+
+        verdict.complete(valid ? Optional.empty() : Optional.of(refusal));
+        work();
+
+        assertThat(appended).isEqualTo(valid ? List.of(3, 2) : List.of(2));
+        assertThat(waiting).isCompletedWithValue(valid ? new AppendOutcome.Appended(3, 0, -1) : refusal);
+        assertThat(next).isCompleted();
     }
 
     @Test

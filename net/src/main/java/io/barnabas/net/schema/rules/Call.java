@@ -83,8 +83,8 @@ final class Call {
         if (text.matches("[0-9]{1,10}") && Long.parseLong(text) >= 1 && Long.parseLong(text) <= Integer.MAX_VALUE) {
             return Integer.parseInt(text);
         }
-        throw RegistryError.INVALID_VERSION.because(
-                "Version '" + text + "' is neither a number from 1 to 2147483647 nor 'latest'.");
+        throw RegistryError.INVALID_VERSION.because("The specified version '" + text
+                + "' is not a valid version id: that is 1 to 2147483647, or 'latest'.");
     }
 
     List<String> values(String name) {

@@ -34,7 +34,7 @@ final class Candidate {
         this.normalize = normalize || config.normalizes();
         int id = request.path("id").asInt(NONE);
         // Some clients send 0 for no id.
-        this.wantedId = id > 0 || id == 0 && mode.imports() ? id : NONE;
+        this.wantedId = id > 0 || (id == 0 && mode.imports()) ? id : NONE;
         this.wantedVersion = request.path("version").asInt(0);
         this.active = call.schemas().active(subject);
         Schema given = withFixedReferences(given(request));
@@ -161,8 +161,10 @@ final class Candidate {
         requireAllowed(force);
         List<String> reasons = force || mode.imports() ? List.of() : incompatibilities(active);
         if (!reasons.isEmpty()) {
-            throw RegistryError.INCOMPATIBLE.because("The schema is incompatible with an earlier schema of subject '"
-                    + subject + "', whose compatibility is " + config.level() + ". " + String.join(" ", reasons));
+            // Scripts search for the beginning of this message.
+            throw RegistryError.INCOMPATIBLE.because(
+                    "Schema being registered is incompatible with an earlier schema for subject '" + subject
+                            + "', whose compatibility is " + config.level() + ". " + String.join(" ", reasons));
         }
         SubjectVersion key = new SubjectVersion(subject, nextVersion());
         Schema completed = completed();

@@ -1,0 +1,114 @@
+package io.barnabas.net.schema.rules;
+
+import static io.barnabas.net.schema.rules.TestRegistry.avro;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PermissionsTest {
+    private static final String MONEY = "{'type':'fixed','name':'Money','size':8}";
+
+    private final TestRegistry registry = new TestRegistry();
+
+    @BeforeEach
+    void register() throws IOException {
+        registry.send("POST /subjects/money/versions", avro(MONEY));
+        registry.send("POST /subjects/orders-value/versions", referring("money"));
+        registry.send("POST /subjects/secret-value/versions", avro("int"));
+    }
+
+    private static String referring(String subject) {
+        return "{'schema':'[\\'Money\\']','references':[{'name':'Money','subject':'" + subject + "','version':1}]}";
+    }
+
+    private void allow(Rights.Action... actions) {
+        registry.rights =
+                (action, topic, audited) -> List.of(actions).contains(action) && topic.equals(Optional.of("orders"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "orders-value, orders",
+        "eu-orders-key, eu-orders",
+        "orders-com.example.Order, orders",
+        ":.c:orders-value, orders",
+        "com.example.Order, com.example.Order",
+        "shared-types, shared-types",
+        "-value, -value"
+    })
+    void aSubjectHasTheAclsOfItsTopic(String subject, String topic) {
+        assertThat(Subject.parse(subject).topic()).isEqualTo(topic);
+    }
+
+    @Test
+    void aReaderSeesItsSubjectsAndWhatTheyReferTo() throws IOException {
+        allow(Rights.Action.DESCRIBE);
+
+        assertThat(registry.send("GET /subjects")).hasToString("[\"orders-value\"]");
+        assertThat(registry.send("GET /schemas")).hasSize(1);
+        assertThat(registry.error("GET /schemas/ids/2", "")).isZero();
+        assertThat(registry.error("GET /subjects/money/versions/1", "")).isZero();
+        assertThat(registry.error("POST /subjects/orders-value/versions", referring("money")))
+                .isZero();
+        for (String line : List.of(
+                "GET /schemas/ids/3",
+                "GET /schemas/ids/3?subject=orders-value",
+                "GET /schemas/ids/3/subjects",
+                "GET /subjects/secret-value/versions",
+                "GET /subjects/secret-value/versions/1",
+                "GET /subjects/missing-value/versions/1",
+                "GET /subjects/secret-value/metadata",
+                "GET /config/secret-value",
+                "POST /subjects/secret-value",
+                "POST /compatibility/subjects/secret-value/versions")) {
+            assertThat(registry.error(line, avro("int"))).as(line).isEqualTo(40301);
+        }
+    }
+
+    @Test
+    void neitherAReferenceNorAnAliasOpensAnotherSubject() throws IOException {
+        allow(Rights.Action.values());
+
+        assertThat(registry.error("POST /subjects/orders-key/versions", referring("secret-value")))
+                .isEqualTo(40301);
+        assertThat(registry.error("PUT /config/orders-key", "{'alias':'secret-value'}"))
+                .isZero();
+        assertThat(registry.error("GET /subjects/orders-key/versions/1", "")).isEqualTo(40301);
+        assertThat(registry.error("DELETE /subjects/orders-key", "")).isEqualTo(40301);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            WRITE | POST /subjects/orders-key/versions | {'schema':'[]'}
+            DELETE | DELETE /subjects/orders-value | {}
+            DELETE | DELETE /subjects/orders-value/versions/1 | {}
+            ALTER_CONFIGS | PUT /config/orders-value | {'compatibility':'NONE'}
+            ALTER_CONFIGS | POST /associations | {'resourceName':'orders','resourceNamespace':'c','resourceId':'r','associations':[{'subject':'orders-value'}]}
+            """)
+    void eachChangeTakesItsRight(Rights.Action needed, String line, String body) throws IOException {
+        allow(Stream.of(Rights.Action.values())
+                .filter(action -> action != needed)
+                .toArray(Rights.Action[]::new));
+        assertThat(registry.error(line, body)).isEqualTo(40301);
+        allow(Rights.Action.DESCRIBE, needed);
+        assertThat(registry.error(line, body)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"PUT /config", "DELETE /config", "PUT /mode/orders-value", "DELETE /mode", "DELETE /contexts/c"})
+    void whatConcernsAllSubjectsTakesRightsOnTheCluster(String line) throws IOException {
+        registry.rights = (action, topic, audited) -> topic.isPresent();
+
+        assertThat(registry.error(line, "{'compatibility':'NONE','mode':'READONLY'}"))
+                .isEqualTo(40301);
+    }
+}
