@@ -1,8 +1,10 @@
 package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.ProduceBench;
+import io.barnabas.net.schema.format.SchemaId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,6 +63,12 @@ final class BenchProduceCommand implements Runnable {
             description = "none, gzip, snappy, lz4 or zstd (default: ${DEFAULT-VALUE}).")
     private String compression;
 
+    @Option(
+            names = "--schema-id",
+            paramLabel = "ID",
+            description = "Begin each value with this id, for a topic that validates schemas.")
+    private Optional<Integer> schemaId = Optional.empty();
+
     @Override
     public void run() {
         bench.require(List.of("0", "1", "all").contains(acks), "--acks takes 0, 1 or all, not " + acks);
@@ -77,6 +85,7 @@ final class BenchProduceCommand implements Runnable {
                 batchSize,
                 linger,
                 compression);
-        bench.tell((cluster, topic, nodes) -> new ProduceBench(cluster, topic, nodes, settings).run());
+        byte[] prefix = schemaId.map(id -> new SchemaId.Numeric(id).bytes()).orElse(new byte[0]);
+        bench.tell((cluster, topic, nodes) -> new ProduceBench(cluster, topic, nodes, settings, prefix).run());
     }
 }

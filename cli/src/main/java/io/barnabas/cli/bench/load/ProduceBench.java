@@ -23,6 +23,7 @@ public final class ProduceBench {
     private final BenchTopic topic;
     private final BenchNodes nodes;
     private final Settings settings;
+    private final byte[] prefix;
 
     /**
      * The records to send, and the settings of the producers.
@@ -78,6 +79,12 @@ public final class ProduceBench {
     }
 
     public ProduceBench(ClusterClient cluster, BenchTopic topic, BenchNodes nodes, Settings settings) {
+        this(cluster, topic, nodes, settings, new byte[0]);
+    }
+
+    /** @param prefix the first bytes of every value */
+    public ProduceBench(ClusterClient cluster, BenchTopic topic, BenchNodes nodes, Settings settings, byte[] prefix) {
+        this.prefix = prefix;
         this.cluster = cluster;
         this.topic = topic;
         this.nodes = nodes;
@@ -133,6 +140,7 @@ public final class ProduceBench {
     private Acknowledgements send(List<BenchSender> senders, long begun, Proceed proceed) {
         Schedule schedule = new Schedule(begun, settings.perSecond());
         byte[] payload = Payload.random(settings.recordSize());
+        System.arraycopy(prefix, 0, payload, 0, Math.min(prefix.length, payload.length));
         List<Callable<Acknowledgements>> tasks = LongStream.range(0, senders.size())
                 .<Callable<Acknowledgements>>mapToObj(i -> () -> {
                     Acknowledgements sent = new Acknowledgements(begun);
