@@ -13,6 +13,8 @@ import io.barnabas.net.kafka.BrokerSettings;
 import io.barnabas.net.node.InvalidNodeConfigException;
 import io.barnabas.net.node.KafkaApis;
 import io.barnabas.net.node.NodeConfig;
+import io.barnabas.net.schema.ParserCache;
+import io.barnabas.net.schema.rules.RegistryApi;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Modifier;
@@ -148,6 +150,9 @@ final class Offers {
                 .forEach(path -> path.getValue()
                         .properties()
                         .forEach(method -> offers.route(method.getKey() + " " + path.getKey(), method.getValue())));
+        new RegistryApi(new ParserCache(), () -> "")
+                .routes()
+                .forEach(route -> offers.lines.add("schema registry: " + route));
         return offers.lines;
     }
 
