@@ -1,4 +1,5 @@
-# Three nodes. The console is at http://localhost:9090, clients use localhost:19092,localhost:29092,localhost:39092.
+# Three nodes. The console is at http://localhost:9090, the schema registry at port 8081;
+# clients use localhost:19092,localhost:29092,localhost:39092.
 x-node: &node
   image: barnabas
   restart: unless-stopped
@@ -11,7 +12,7 @@ x-settings: &settings
 services:
   node1:
     <<: *node
-    ports: ["9090:9090", "19092:19092"]
+    ports: ["8081:8081", "9090:9090", "19092:19092"]
     volumes: ["data1:/var/lib/barnabas"]
     environment:
       <<: *settings

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -51,8 +54,17 @@ public final class SchemaRegistry {
     private final Parsers parsers = new ParserCache();
     private final ReentrantLock writing = new ReentrantLock(true);
 
-    /** Bounds the memory and the processors that parsing takes. */
-    private final Semaphore parsing = new Semaphore(2, true);
+    /**
+     * The threads for requests that parse or list schemas. Two bound the memory; virtual ones would keep the health checks from
+     * their carriers for as long as a check of compatibility takes.
+     */
+    private final ThreadPoolExecutor workers = new ThreadPoolExecutor(
+            2,
+            2,
+            10,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name("schemas-", 0).factory());
 
     private volatile @Nullable RegistryApi api;
 
@@ -68,6 +80,7 @@ public final class SchemaRegistry {
     public SchemaRegistry(Broker broker, DecompressionBudget unpacking) {
         this.broker = broker;
         this.view = new TopicView<>(broker, TOPIC, unpacking, RegistryImage.EMPTY, new ImageReducer());
+        workers.allowCoreThreadTimeOut(true);
     }
 
     private static final class ImageReducer implements TopicView.Reducer<RegistryImage> {
@@ -123,18 +136,19 @@ public final class SchemaRegistry {
         if (request.body().size() > MAX_REQUEST_BYTES) {
             throw RegistryError.TOO_LARGE.because("A request may have " + MAX_REQUEST_BYTES + " bytes.");
         }
-        RegistryApi.Response response;
+        TopicView.Snapshot<RegistryImage> read;
         try {
-            response = decide(view.catchUp().state(), request);
+            read = view.catchUp();
         } catch (IOException e) {
             return new Outcome.Answered(answerFromMemory(request).orElseThrow(() -> unreadable(e)));
         }
+        RegistryApi.Response response = decide(read.state(), request);
         if (response.changes().isEmpty()) {
             return new Outcome.Answered(response);
         }
         int leader = broker.leaderOf(writableTopic().id(), 0).leader();
         return leader == broker.nodeId()
-                ? new Outcome.Answered(write(request))
+                ? new Outcome.Answered(write(request, read, response))
                 : new Outcome.Elsewhere(broker.quorum()
                         .image()
                         .node(leader)
@@ -155,14 +169,21 @@ public final class SchemaRegistry {
     }
 
     private RegistryApi.Response decide(RegistryImage image, RegistryApi.Request request) throws InterruptedException {
-        int permits = request.body().isEmpty() && !request.query().containsKey("format") ? 0 : 1;
-        if (permits > 0) {
-            parsing.acquire(permits);
+
+        boolean isCheap = request.body().isEmpty()
+                && !request.query().containsKey("format")
+                && request.path().lastIndexOf("schemas") < request.path().size() - 1;
+        FutureTask<RegistryApi.Response> task =
+                new FutureTask<>(() -> api().answer(image, request, System.currentTimeMillis()));
+        if (isCheap) {
+            task.run();
+        } else {
+            workers.execute(task);
         }
         try {
-            return api().answer(image, request, System.currentTimeMillis());
-        } finally {
-            parsing.release(permits);
+            return task.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RegistryException refusal ? refusal : new IllegalStateException(e.getCause());
         }
     }
 
@@ -193,11 +214,14 @@ public final class SchemaRegistry {
         return topic;
     }
 
-    private RegistryApi.Response write(RegistryApi.Request request) throws InterruptedException {
+    /** Appends the changes of a response; decides again if others have come first. */
+    private RegistryApi.Response write(
+            RegistryApi.Request request, TopicView.Snapshot<RegistryImage> read, RegistryApi.Response decided)
+            throws InterruptedException {
         writing.lockInterruptibly();
         try {
             TopicView.Snapshot<RegistryImage> before = view.catchUp();
-            RegistryApi.Response response = decide(before.state(), request);
+            RegistryApi.Response response = before.equals(read) ? decided : decide(before.state(), request);
             if (response.after().bytes() > Math.max(MAX_BYTES, before.state().bytes())
                     && !request.method().equals("DELETE")) {
                 throw RegistryError.TOO_LARGE.because(

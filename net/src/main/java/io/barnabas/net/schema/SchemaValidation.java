@@ -32,13 +32,17 @@ import org.slf4j.LoggerFactory;
 public final class SchemaValidation {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaValidation.class);
 
-    /** The time for which an accepted id stays so without a look at the registry. */
+    /** The interval at which the registry is read in the background while records arrive. */
     private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The time for which an accepted id stays so without a look at the registry. */
+    private static final long EXPIRY_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int MAX_ACCEPTED = 100_000;
 
     private final SchemaRegistry registry;
     private final AtomicLong refreshedNs = new AtomicLong(System.nanoTime());
+    private volatile long readNs = System.nanoTime();
     private volatile Accepted accepted = new Accepted(RegistryImage.EMPTY);
 
     /** An id as a topic's keys or values use it. */
@@ -84,7 +88,8 @@ public final class SchemaValidation {
         if (System.nanoTime() - last > REFRESH_NS && refreshedNs.compareAndSet(last, System.nanoTime())) {
             Thread.ofVirtual().name("schema-refresh").start(this::refresh);
         }
-        return accepted.uses().containsAll(uses);
+        return uses.isEmpty()
+                || (System.nanoTime() - readNs < EXPIRY_NS && accepted.uses().containsAll(uses));
     }
 
     /** Reads the registry, and forgets what was accepted when it has changed. Returns why it could not be read. */
@@ -101,6 +106,7 @@ public final class SchemaValidation {
             if (!accepted.image().equals(image) || accepted.uses().size() > MAX_ACCEPTED) {
                 accepted = new Accepted(image);
             }
+            readNs = System.nanoTime();
         }
         return failure;
     }

@@ -239,7 +239,8 @@ final class Candidate {
         Optional<RegisteredSchema> twin = wantedId == NONE
                 ? call.schemas().withGuid(added.guid()).stream()
                         .filter(one -> one.subject().context().equals(context)
-                                && one.schema().type().equals(added.type()))
+                                && one.schema().type().equals(added.type())
+                                && one.schema().text().equals(added.text()))
                         .findFirst()
                 : call.schemas().withId(context, wantedId).stream().findFirst();
         if (wantedId != NONE && twin.isPresent() && findIn(List.of(twin.get())).isEmpty()) {

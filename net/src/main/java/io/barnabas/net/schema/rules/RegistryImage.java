@@ -125,7 +125,10 @@ public final class RegistryImage {
     }
 
     private RegistryImage raise(String context, int id) {
-        return id > maxId(context) ? new RegistryImage(schemas, records, maxIds.plus(context, id), bytes) : this;
+        long entry = maxIds.containsKey(context) ? 0 : 100L + 2L * context.length();
+        return id > maxId(context)
+                ? new RegistryImage(schemas, records, maxIds.plus(context, id), bytes + entry)
+                : this;
     }
 
     private RegistryImage store(String key, String spelling, Optional<ObjectNode> value, long size) {

@@ -10,16 +10,27 @@ import java.util.stream.Stream;
 
 /** Answers the requests below {@code /schemas}, which find schemas by id or GUID, and the list of contexts. */
 final class SchemaRoutes {
+    /** The most characters of schemas in one answer. */
+    private static final long MAX_LISTED_CHARS = 16 << 20;
+
     private SchemaRoutes() {}
 
     static JsonNode list(Call call) {
         String ruleType = call.text("ruleType");
-        return call.page(call.subjects(false)
+        JsonNode page = call.page(call.subjects(false)
                 .map(subject -> call.versions(subject, call.flag("deleted")))
                 .flatMap(versions ->
                         versions.stream().skip(call.flag("latestOnly") ? Math.max(0, versions.size() - 1) : 0))
                 .filter(one -> ruleType.isEmpty() || one.schema().annotations().hasRuleOfType(ruleType))
                 .map(RegisteredSchema::json));
+        if (page.valueStream()
+                        .mapToLong(one -> Json.text(one, "schema").length())
+                        .sum()
+                > MAX_LISTED_CHARS) {
+            throw RegistryError.TOO_LARGE.because("These schemas have more than " + MAX_LISTED_CHARS
+                    + " characters; ask for them with offset and limit.");
+        }
+        return page;
     }
 
     static JsonNode get(Call call) {
