@@ -23,6 +23,11 @@ public interface ParsedSchema {
         return text();
     }
 
+    /** Returns why this should not be registered as a new schema, although older registries have stored such. */
+    default Optional<String> flawAsNew() {
+        return Optional.empty();
+    }
+
     /**
      * Returns why this schema cannot read all that was written with another one of the same type: one sentence for each
      * cause, with its path. Empty when it can. A change that cannot be checked is a cause too, and says "not checked".

@@ -49,6 +49,9 @@ final class Candidate {
             throw RegistryError.INVALID_SCHEMA.because(
                     "The field 'schema' must be a string that holds the schema's text.");
         }
+        if (request.hasNonNull("references") && !request.path("references").isArray()) {
+            throw RegistryError.INVALID_SCHEMA.because("The field 'references' must be an array.");
+        }
         if (!request.path("schemaTagsToAdd").isEmpty()
                 || !request.path("schemaTagsToRemove").isEmpty()) {
             throw RegistryError.NOT_PERMITTED.because(
@@ -128,8 +131,13 @@ final class Candidate {
                                 : own.or(active.getLast().schema().annotations())));
     }
 
-    /** Returns why the schema may not follow these versions. */
+    /** Returns why the schema may not follow these versions; refuses one that is invalid as a new schema. */
     List<String> incompatibilities(List<RegisteredSchema> earlier) {
+        Optional<String> flaw = config.validatesNewSchemas() ? parsed.flawAsNew() : Optional.empty();
+        if (flaw.isPresent()) {
+            throw RegistryError.INVALID_SCHEMA.because(
+                    "Invalid schema: " + flaw.get() + ". The config validateNewSchemas=false allows it.");
+        }
         Schema completed = completed();
         return config.level()
                 .check(

@@ -44,6 +44,10 @@ record Config(ObjectNode fields) {
         return fields.path("normalize").asBoolean();
     }
 
+    boolean validatesNewSchemas() {
+        return fields.path("validateNewSchemas").asBoolean(true);
+    }
+
     /** Returns annotations with the defaults below them and the overrides above. */
     Annotations complete(Annotations given) {
         return Annotations.of(fields, "default").overriddenBy(given).overriddenBy(Annotations.of(fields, "override"));

@@ -40,6 +40,11 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
+    public Optional<String> flawAsNew() {
+        return StrictRules.flaw(schema);
+    }
+
+    @Override
     public List<String> incompatibilities(ParsedSchema writer) {
         return writer instanceof AvroSchema other
                 ? Compatibility.check(schema, other.schema)
