@@ -26,7 +26,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -258,6 +260,43 @@ class SchemaRegistryClusterTest {
 
     @Test
     @Order(3)
+    void aTopicThatIsMadeAnewIsReadAnewAndHasToBeCompacted() throws Exception {
+        admin.deleteTopics(List.of("_schemas")).all().get();
+        await().atMost(Duration.ofSeconds(60))
+                .ignoreExceptions()
+                .until(() -> admin.createTopics(List.of(new NewTopic("_schemas", 1, (short) 3)))
+                                .all()
+                                .get()
+                        == null);
+
+        for (int node = 1; node <= 3; node++) {
+            int port = port(node);
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(
+                                    CLIENT.send(port, "GET", "/subjects", "").body())
+                            .isEmpty());
+        }
+        assertThat(CLIENT.register(port(1), "new-value", "New")
+                        .body()
+                        .path("message")
+                        .asText())
+                .contains("barnabas config set topic:_schemas cleanup.policy=compact");
+        admin.incrementalAlterConfigs(Map.of(
+                        new ConfigResource(ConfigResource.Type.TOPIC, "_schemas"),
+                        List.of(new AlterConfigOp(
+                                new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET))))
+                .all()
+                .get();
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> CLIENT.register(port(1), "new-value", "New")
+                                .body()
+                                .path("id")
+                                .asInt()
+                        == 1);
+    }
+
+    @Test
+    @Order(4)
     void schemasAreFoundWithoutAMajority() throws Exception {
         int id = register(1, "lasting-value", "Lasting");
         int leader = partition().leader().id();
