@@ -8,7 +8,12 @@ const KINDS = ['', '', 'topic', 'group', 'cluster', 'transaction', 'token', 'use
 
 const SECURITY_DISABLED = 54
 
-const rules = () => kafka('DESCRIBE_ACLS', { resourceTypeFilter: 1, patternTypeFilter: 1, operation: 1, permissionType: 1 })
+// A filter that is left out is the empty text, which matches no rule.
+const ALL_RULES = {
+  resourceTypeFilter: 1, resourceNameFilter: null, patternTypeFilter: 1, principalFilter: null, hostFilter: null, operation: 1, permissionType: 1
+}
+
+const rules = () => kafka('DESCRIBE_ACLS', ALL_RULES)
   .then(answer => answer.errorCode === SECURITY_DISABLED ? { isOpen: true, rules: [] }
     : { rules: requireDone(answer).resources.flatMap(resource => resource.acls.map(rule => ({ ...resource, ...rule }))) })
 
