@@ -2,6 +2,8 @@ package io.barnabas.net.http;
 
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.schema.format.DecodedRecord;
+import io.barnabas.net.schema.format.RecordDecoder;
 import io.barnabas.net.share.rules.LetterNotes;
 import io.barnabas.net.share.rules.SentHome;
 import io.barnabas.net.topic.LoggedRecords;
@@ -16,6 +18,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
@@ -60,9 +64,19 @@ final class DeadLetterQueue {
             return Map.entry(partition, record.offset());
         }
 
-        /** Whether the record's key or value contains the text. */
-        boolean contains(String text) {
-            return text(record.key()).contains(text) || text(record.value()).contains(text);
+        /** Whether the record's key or value contains the text, as it is or decoded. */
+        boolean contains(String text, RecordDecoder decoder) {
+            return text(record.key()).contains(text)
+                    || text(record.value()).contains(text)
+                    || decoded(decoder).contains(text);
+        }
+
+        DecodedRecord decoded(RecordDecoder decoder) {
+            RecordHeaders headers = new RecordHeaders(record.headers());
+            return decoder.decode(notes().source().topic(), record.key(), record.value(), name -> {
+                Header header = headers.lastHeader(name);
+                return header == null ? null : header.value();
+            });
         }
 
         static String text(ByteBuffer bytes) {

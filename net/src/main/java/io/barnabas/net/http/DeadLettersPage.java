@@ -7,6 +7,8 @@ import io.barnabas.net.access.AccessControl;
 import io.barnabas.net.client.BytesText;
 import io.barnabas.net.http.DeadLetterQueue.Letter;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.schema.SchemaRegistry;
+import io.barnabas.net.schema.format.RecordDecoder;
 import io.barnabas.net.share.ShareSettings;
 import io.barnabas.net.share.rules.LetterNotes;
 import io.barnabas.net.topic.LoggedRecords;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
@@ -44,10 +47,12 @@ final class DeadLettersPage implements Page {
 
     private final Broker broker;
     private final AccessControl control;
+    private final SchemaRegistry schemas;
 
-    DeadLettersPage(Broker broker, AccessControl control) {
+    DeadLettersPage(Broker broker, AccessControl control, SchemaRegistry schemas) {
         this.broker = broker;
         this.control = control;
+        this.schemas = schemas;
     }
 
     @Override
@@ -62,14 +67,16 @@ final class DeadLettersPage implements Page {
         }
         requireReader(visit, name.get());
         DeadLetterQueue box = new DeadLetterQueue(broker, visit, group, topic.get());
+        RecordDecoder decoder =
+                new ReadableSchemas(schemas, control.of(visit.principal(), visit.remote()), false).decoder();
         if (visit.method().equals(HttpMethod.POST)) {
-            return sendHome(visit, box, text);
+            return sendHome(visit, box, letter -> letter.contains(text, decoder));
         }
         long limit = visit.number("limit", 100);
         List<Map<String, Object>> shown = new ArrayList<>();
         box.read(letter -> {
-            if (letter.contains(text)) {
-                shown.add(shown(letter));
+            if (letter.contains(text, decoder)) {
+                shown.add(shown(letter, decoder));
             }
             return shown.size() < limit;
         });
@@ -83,7 +90,7 @@ final class DeadLettersPage implements Page {
         return Reply.json(JSON.writeValueAsString(answer));
     }
 
-    private static Map<String, Object> shown(Letter letter) {
+    private static Map<String, Object> shown(Letter letter, RecordDecoder decoder) {
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("topic", letter.notes().source().topic());
         shown.put("partition", letter.notes().source().partition());
@@ -102,6 +109,7 @@ final class DeadLettersPage implements Page {
                         letter.record().hasValue()
                                 ? BytesText.of(Utils.toArray(letter.record().value()))
                                 : null));
+        ReadableSchemas.show(letter.decoded(decoder), EXCERPT, shown);
         return shown;
     }
 
@@ -109,7 +117,7 @@ final class DeadLettersPage implements Page {
         return text == null || text.length() <= EXCERPT ? text : text.substring(0, EXCERPT) + "...";
     }
 
-    private Reply sendHome(PageRequest visit, DeadLetterQueue box, String text)
+    private Reply sendHome(PageRequest visit, DeadLetterQueue box, Predicate<Letter> wanted)
             throws RefusedException, IOException, InterruptedException {
         // No record may be sent if its offset cannot be committed.
         box.sent(List.of());
@@ -118,7 +126,7 @@ final class DeadLettersPage implements Page {
         while (true) {
             List<Letter> letters = new ArrayList<>();
             box.read(letter -> {
-                if (letter.contains(text) && !gone.contains(letter.place())) {
+                if (wanted.test(letter) && !gone.contains(letter.place())) {
                     letters.add(letter);
                 }
                 return letters.size() < BATCH;

@@ -2,11 +2,15 @@ package io.barnabas.net.http;
 
 import io.barnabas.log.rules.Pieces;
 import io.barnabas.net.client.BytesText;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Searches a field of a record for a text while its pieces go by, and keeps the beginning of the field to be shown. */
 final class Finder implements Pieces {
+
+    private static final int FIRST_BYTES = 256;
 
     private final byte[] wanted;
     /**
@@ -16,7 +20,7 @@ final class Finder implements Pieces {
     private final int[] repeats;
 
     private final int most;
-    private byte[] kept = new byte[256];
+    private byte[] kept = new byte[FIRST_BYTES];
     private int keptLength;
     private long length;
     private int matched;
@@ -75,6 +79,18 @@ final class Finder implements Pieces {
     /** Whether the field is longer than the part that is kept. */
     boolean isCut() {
         return length > keptLength;
+    }
+
+    /** Returns the bytes of the field until the next one begins; null when they are not all kept. */
+    @Nullable
+    ByteBuffer whole() {
+        return isCut() ? null : ByteBuffer.wrap(kept, 0, keptLength);
+    }
+
+    /** Gives back the memory that long fields took. */
+    void release() {
+        begin();
+        kept = new byte[FIRST_BYTES];
     }
 
     /** The length of the field in bytes. */

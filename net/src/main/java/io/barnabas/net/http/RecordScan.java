@@ -4,10 +4,14 @@ import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.RecordStream;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
+import io.barnabas.net.client.BytesText;
 import io.barnabas.net.client.HeadersJson;
 import io.barnabas.net.client.JsonField;
 import io.barnabas.net.client.RecordSearch;
 import io.barnabas.net.client.RecordSearch.Found;
+import io.barnabas.net.schema.format.DecodedRecord;
+import io.barnabas.net.schema.format.RecordDecoder;
+import io.barnabas.net.schema.format.SchemaId;
 import io.barnabas.net.topic.PartitionReader;
 import io.barnabas.net.topic.PartitionReader.Batches;
 import io.barnabas.net.topic.PartitionReader.Bounds;
@@ -35,6 +39,9 @@ final class RecordScan implements RecordSearch.Partition<Map<String, Object>> {
     private final Bounds range;
     private final DecompressionBudget unpacking;
     private final Wanted wanted;
+    private final String topic;
+    private final RecordDecoder decoder;
+    private final String hint;
     private final Finder key;
     private final Finder value;
     private final Finder headerName;
@@ -63,14 +70,23 @@ final class RecordScan implements RecordSearch.Partition<Map<String, Object>> {
     }
 
     /** @param range the offsets to read */
-    RecordScan(PartitionReader reader, Bounds range, DecompressionBudget unpacking, Wanted wanted) {
+    RecordScan(
+            PartitionReader reader,
+            Bounds range,
+            DecompressionBudget unpacking,
+            Wanted wanted,
+            String topic,
+            RecordDecoder decoder) {
         this.reader = reader;
         this.range = range;
         this.unpacking = unpacking;
         this.wanted = wanted;
-        String hint = wanted.hint();
-        this.key = new Finder(hint, wanted.whole() ? ALL : KEPT_KEY);
-        this.value = new Finder(hint, wanted.whole() || wanted.field().isPresent() ? ALL : KEPT_VALUE);
+        this.topic = topic;
+        this.decoder = decoder;
+        this.hint = wanted.hint();
+        // The header with the id of a schema comes after key and value, so these are kept in any case.
+        this.key = new Finder(hint, wanted.whole() ? ALL : RecordDecoder.MAX_BYTES);
+        this.value = new Finder(hint, wanted.whole() || wanted.field().isPresent() ? ALL : RecordDecoder.MAX_BYTES);
         this.headerName = new Finder(hint, ALL);
         this.headerValue = new Finder(hint, wanted.whole() ? ALL : KEPT_KEY);
     }
@@ -96,6 +112,16 @@ final class RecordScan implements RecordSearch.Partition<Map<String, Object>> {
 
     @Override
     public long read(long from, long below, Predicate<Found<Map<String, Object>>> take) throws IOException {
+        try {
+            return readChunk(from, below, take);
+        } finally {
+            // A search has a scan for each partition.
+            key.release();
+            value.release();
+        }
+    }
+
+    private long readChunk(long from, long below, Predicate<Found<Map<String, Object>>> take) throws IOException {
         Batches batches = reader.read(from, CHUNK);
         ByteBuffer bytes = batches.bytes();
         Map<Long, Long> open = new HashMap<>();
@@ -151,24 +177,35 @@ final class RecordScan implements RecordSearch.Partition<Map<String, Object>> {
         boolean hasKey = record.key(key) >= 0;
         boolean hasValue = record.value(value) >= 0;
         boolean found = key.found() || value.found();
-        boolean cut = key.isCut() || !wanted.whole() && value.length() > KEPT_VALUE;
+        boolean cut = !wanted.whole() && (key.length() > KEPT_KEY || value.length() > KEPT_VALUE);
         long size = Math.min(value.length(), wanted.whole() ? ALL : KEPT_VALUE) + key.length();
         HeadersJson headers = new HeadersJson();
+        Map<String, byte[]> ids = new HashMap<>();
         int count = record.headers();
         for (int i = 0; i < count && (wanted.whole() || i < MOST_HEADERS); i++) {
             headerName.begin();
             headerValue.begin();
             record.headerKey(headerName);
             boolean isNull = record.headerValue(headerValue) < 0;
-            headers.add(headerName.text(ALL), isNull ? null : headerValue.text(ALL));
+            String name = headerName.text(ALL);
+            String text = isNull ? null : headerValue.text(ALL);
+            headers.add(name, text);
+            if (name.equals(SchemaId.KEY_HEADER) || name.equals(SchemaId.VALUE_HEADER)) {
+                ids.compute(name, (same, earlier) -> text == null ? null : BytesText.bytes(text));
+            }
             found |= headerName.found() || headerValue.found();
             cut |= headerValue.isCut();
             size += headerName.length() + headerValue.length();
         }
         cut |= !wanted.whole() && count > MOST_HEADERS;
-        if (!found
+        DecodedRecord decoded =
+                decoder.decode(topic, hasKey ? key.whole() : null, hasValue ? value.whole() : null, ids::get);
+        if (!(found || decoded.contains(hint))
                 || !wanted.field()
-                        .map(field -> hasValue && field.test(value.text(ALL)))
+                        .map(field -> hasValue
+                                && field.test(decoded.value()
+                                        .map(DecodedRecord.Part::json)
+                                        .orElseGet(() -> value.text(ALL))))
                         .orElse(true)) {
             return true;
         }
@@ -176,12 +213,13 @@ final class RecordScan implements RecordSearch.Partition<Map<String, Object>> {
         shown.put("partition", partition());
         shown.put("offset", record.offset());
         shown.put("timestamp", record.timestamp());
-        shown.put("key", hasKey ? key.text(ALL) : null);
+        shown.put("key", hasKey ? key.text(wanted.whole() ? ALL : KEPT_KEY) : null);
         shown.put("value", hasValue ? value.text(wanted.whole() ? ALL : KEPT_VALUE) : null);
         shown.put("headers", headers.values());
         if (cut) {
             shown.put("cut", true);
         }
+        size += ReadableSchemas.show(decoded, wanted.whole() ? ALL : KEPT_VALUE, shown);
         given = record.offset();
         return take.test(new Found<>(partition(), record.offset(), record.timestamp(), size, shown));
     }

@@ -126,8 +126,14 @@ final class RecordsAnswer implements RecordSearch.Sink<Map<String, Object>> {
                 long most = left;
                 long from = Objects.requireNonNull(positions.get(scan));
                 List<Found<Map<String, Object>>> found = new ArrayList<>();
+                long[] bytes = {0};
                 try {
-                    long next = scan.read(from, Long.MAX_VALUE, one -> found.add(one) && found.size() < most);
+                    long next = scan.read(from, Long.MAX_VALUE, one -> {
+                        found.add(one);
+                        // Decoded records may be many times as large as those that were read.
+                        bytes[0] += one.size();
+                        return found.size() < most && bytes[0] < MOST_HELD;
+                    });
                     moved |= next != from;
                     positions.put(scan, next);
                     unread.remove(scan.partition());

@@ -6,12 +6,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.access.Access;
 import io.barnabas.net.access.AccessControl;
 import io.barnabas.net.client.BytesText;
 import io.barnabas.net.client.HeadersJson;
 import io.barnabas.net.client.JsonField;
 import io.barnabas.net.client.RecordSearch;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.schema.SchemaRegistry;
+import io.barnabas.net.schema.format.RecordDecoder;
 import io.barnabas.net.text.Causes;
 import io.barnabas.net.topic.PartitionReader;
 import io.barnabas.net.topic.PartitionReader.Bounds;
@@ -48,11 +51,13 @@ final class RecordsPage implements Page {
     private final Broker broker;
     private final AccessControl control;
     private final DecompressionBudget unpacking;
+    private final SchemaRegistry schemas;
 
-    RecordsPage(Broker broker, AccessControl control, DecompressionBudget unpacking) {
+    RecordsPage(Broker broker, AccessControl control, DecompressionBudget unpacking, SchemaRegistry schemas) {
         this.broker = broker;
         this.control = control;
         this.unpacking = unpacking;
+        this.schemas = schemas;
     }
 
     @Override
@@ -61,7 +66,8 @@ final class RecordsPage implements Page {
             return send(visit);
         }
         String name = visit.query("topic").orElseThrow(() -> new RefusedException(400, "say which topic: ?topic=NAME"));
-        if (!control.of(visit.principal(), visit.remote()).allowsTopic(Operation.READ, name)) {
+        Access access = control.of(visit.principal(), visit.remote());
+        if (!access.allowsTopic(Operation.READ, name)) {
             throw new RefusedException(403, visit.principal() + " may not read topic '" + name + "'");
         }
         TopicInfo topic = topic(name);
@@ -69,12 +75,13 @@ final class RecordsPage implements Page {
         String from = visit.query("from").orElse(NEWEST);
         // With "newest" the latest records come first, and no new ones after them.
         boolean follow = visit.query("follow").isPresent() && !from.equals(NEWEST);
+        RecordDecoder decoder = new ReadableSchemas(schemas, access, follow).decoder();
         List<RecordScan> scans = new ArrayList<>();
         Map<Integer, String> unread = new TreeMap<>();
         for (int partition : partitions(visit, topic)) {
             PartitionReader reader = PartitionReader.of(broker, topic, partition);
             try {
-                scans.add(new RecordScan(reader, range(reader, from), unpacking, wanted));
+                scans.add(new RecordScan(reader, range(reader, from), unpacking, wanted, name, decoder));
             } catch (IOException e) {
                 unread.put(partition, e.getMessage());
             }

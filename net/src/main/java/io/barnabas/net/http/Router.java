@@ -80,9 +80,10 @@ public final class Router implements Front {
                         Map.entry(History.PATH, history),
                         Map.entry(RegistryPage.PATH, registry),
                         Map.entry(ClientsPage.PATH, new ClientsPage(broker.reports(), control)),
-                        Map.entry(RecordsPage.PATH, new RecordsPage(broker, control, unpacking)),
+                        Map.entry(RecordsPage.PATH, new RecordsPage(broker, control, unpacking, schemas)),
+                        Map.entry(SchemaChangesPage.PATH, new SchemaChangesPage(schemas, control)),
                         Map.entry(QueuePage.PATH, new QueuePage(broker)),
-                        Map.entry(DeadLettersPage.PATH, new DeadLettersPage(broker, control))),
+                        Map.entry(DeadLettersPage.PATH, new DeadLettersPage(broker, control, schemas))),
                 new OtherNodes(broker),
                 new KnownHosts(broker, allowedHosts),
                 logins);

@@ -4,9 +4,12 @@ async function ask(path, options) {
   const response = await fetch(path, options).catch(error => {
     throw error.name === 'AbortError' ? error : new Error('The node that serves this page gives no answer.')
   })
-  if (!response.ok) throw Object.assign(new Error((await response.text()).trim() || response.statusText), { status: response.status })
+  if (!response.ok) throw Object.assign(new Error(await reasonOf(response) || response.statusText), { status: response.status })
   return response
 }
+
+/** The schema registry's errors are JSON, all others text. */
+const reasonOf = async response => /json/.test(response.headers.get('Content-Type')) ? (await response.json()).message : (await response.text()).trim()
 
 export const get = path => ask(path).then(response => response.json())
 

@@ -4,11 +4,13 @@ import { useAnswer } from './parts.js'
 import { Group, Groups } from './groups.js'
 import { Nodes } from './nodes.js'
 import { Overview } from './overview.js'
+import { Schemas, Subject } from './schemas.js'
 import { Topic, Topics } from './topics.js'
 import { Transactions } from './transactions.js'
 import { Users } from './users.js'
 
-const PAGES = [['', 'Overview'], ['topics', 'Topics'], ['groups', 'Groups'], ['transactions', 'Transactions'], ['nodes', 'Nodes'], ['users', 'Users']]
+const PAGES = [['', 'Overview'], ['topics', 'Topics'], ['schemas', 'Schemas'], ['groups', 'Groups'], ['transactions', 'Transactions'],
+  ['nodes', 'Nodes'], ['users', 'Users']]
 
 function decoded(part) {
   try {
@@ -27,6 +29,7 @@ function page({ path: [room, name, view], query }) {
   switch (room) {
     case '': return html`<${Overview} />`
     case 'topics': return name ? html`<${Topic} key=${name} name=${name} view=${view} query=${query} />` : html`<${Topics} />`
+    case 'schemas': return name ? html`<${Subject} key=${name} name=${name} query=${query} />` : html`<${Schemas} />`
     case 'groups': return name ? html`<${Group} key=${name} name=${name} />` : html`<${Groups} />`
     case 'transactions': return html`<${Transactions} />`
     case 'nodes': return html`<${Nodes} />`

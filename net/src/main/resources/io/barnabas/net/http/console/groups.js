@@ -199,8 +199,8 @@ function DeadLetters({ group }) {
       { name: 'Offset', right: true, show: one => number(one.offset) },
       { name: 'Deliveries', right: true, show: one => one.deliveries },
       { name: 'Why', show: one => one.reason },
-      { name: 'Key', show: one => html`<span class="mono">${one.key}</span>` },
-      { name: 'Value', show: one => html`<span class="mono">${one.value}</span>` }
+      { name: 'Key', show: one => html`<span class="mono">${one.keyJson ?? one.key}</span>` },
+      { name: 'Value', show: one => html`<span class="mono">${one.valueJson ?? one.value}</span>` }
     ]} />` : html`<p class="soft">The group has no dead-letter topic: records that it gives up are dropped.</p>
       <${Command} words=${['config', 'set', `group:${group}`, `errors.deadletterqueue.topic.name=dlq.${group}`]} />`}</></div>`
 }

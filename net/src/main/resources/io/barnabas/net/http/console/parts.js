@@ -25,6 +25,26 @@ export function duration(ms) {
   return count(Math.round(ms / size), name)
 }
 
+/** JSON with a line for each value; anything else as it is. Numbers keep all their digits, which JSON.parse would not. */
+export function pretty(text) {
+  try {
+    JSON.parse(text)
+  } catch {
+    return text
+  }
+  let depth = 0
+  const line = () => `\n${'  '.repeat(depth)}`
+  return (text || '').replace(/"(?:[^"\\]|\\.)*"|[{[]\s*[}\]]|[{}[\],:]|\s+/g, token => {
+    switch (token) {
+      case '{': case '[': depth++; return token + line()
+      case '}': case ']': depth--; return line() + token
+      case ',': return token + line()
+      case ':': return ': '
+      default: return token.startsWith('"') ? token : token.replace(/\s+/g, '')
+    }
+  })
+}
+
 const RETRY_MS = 2000
 
 /** The answer to a question that is asked again and again while the page is looked at, and after a failure in any case. */

@@ -1,29 +1,10 @@
 import { html, useEffect, useRef, useState } from './vendor/preact-htm.js'
 import { cluster, kafka, offsets, post, records } from './api.js'
-import { Command, count, duration, Failure, Field, number, time, TimeField, useAnswer } from './parts.js'
+import { Command, count, duration, Failure, Field, number, pretty, time, TimeField, useAnswer } from './parts.js'
+import { SchemaLink } from './schemas.js'
 
 const SHOWN = 1000
 const RETRY_MS = 2000
-
-/** JSON with a line for each value; anything else as it is. Numbers keep all their digits, which JSON.parse would not. */
-function pretty(text) {
-  try {
-    JSON.parse(text)
-  } catch {
-    return text
-  }
-  let depth = 0
-  const line = () => `\n${'  '.repeat(depth)}`
-  return (text || '').replace(/"(?:[^"\\]|\\.)*"|[{[]\s*[}\]]|[{}[\],:]|\s+/g, token => {
-    switch (token) {
-      case '{': case '[': depth++; return token + line()
-      case '}': case ']': depth--; return line() + token
-      case ',': return token + line()
-      case ':': return ': '
-      default: return token.startsWith('"') ? token : token.replace(/\s+/g, '')
-    }
-  })
-}
 
 /** What stands in a record's JSON under a name as customer.city; nothing when it has none. */
 function within(text, name) {
@@ -167,15 +148,18 @@ function Row({ topic, record, columns, isOpen, isTabStop, toggle, focus }) {
     if (event.key === 'ArrowUp') move(event, -1)
   }
   const headers = headersOf(record)
+  const value = record.valueJson ?? record.value
+  const schemas = [['Key', record.keySchema], ['Value', record.valueSchema]].filter(([, schema]) => schema)
   return html`<tr class="record" tabindex=${isTabStop ? 0 : -1} aria-expanded=${isOpen ? 'true' : 'false'} onFocus=${focus} onClick=${toggle} onKeyDown=${pressed}>
       <td class="mono soft" data-name="Time (UTC)"><div>${record.timestamp === undefined ? '' : time(record.timestamp)}</div></td>
       <td data-name="Partition"><div>${record.partition}</div></td>
       <td class="right mono" data-name="Offset"><div>${number(record.offset)}</div></td>
-      <td class="mono key" data-name="Key"><div>${record.key === null ? html`<span class="soft">–</span>` : record.key}</div></td>
-      ${columns.map(name => html`<td class="mono" data-name=${name}><div>${within(record.value, name)}</div></td>`)}
-      <td class="mono value" data-name="Value"><div>${record.error || (record.value === null ? html`<span class="soft">deleted</span>` : record.value)}</div></td></tr>
-    ${isOpen && html`<tr class="opened"><td colspan=${5 + columns.length}><pre>${record.error || (record.value === null ? 'deleted' : pretty(record.value))}</pre>
-      ${record.cut && html`<p class="soft">Only the beginning is shown.</p>`}
+      <td class="mono key" data-name="Key"><div>${record.key === null ? html`<span class="soft">–</span>` : record.keyJson ?? record.key}</div></td>
+      ${columns.map(name => html`<td class="mono" data-name=${name}><div>${within(value, name)}</div></td>`)}
+      <td class="mono value" data-name="Value"><div>${record.error || (record.value === null ? html`<span class="soft">deleted</span>` : value)}</div></td></tr>
+    ${isOpen && html`<tr class="opened"><td colspan=${5 + columns.length}><pre>${record.error || (record.value === null ? 'deleted' : pretty(value))}</pre>
+      ${schemas.map(([side, { subject, version, type, id }]) => html`<p class="soft">${side} decoded with <${SchemaLink} subject=${subject} version=${version} /> (${type}, id ${id})</p>`)}
+      ${(record.cut || record.jsonCut) && html`<p class="soft">Only the beginning is shown.</p>`}
       ${headers.length > 0 && html`<ul class="headers mono soft" aria-label="Headers">${headers.map(([name, value]) => html`<li>${name}: ${value ?? '–'}</li>`)}</ul>`}
       ${!record.error && !record.cut && html`<${Send} topic=${topic} record=${record} label="Send again" />`}</td></tr>`}`
 }

@@ -2,6 +2,7 @@ import { html, useState } from './vendor/preact-htm.js'
 import { cluster, everywhere, kafka, offsets, requireDone } from './api.js'
 import { Answer, bytes, Command, count, Failure, Field, number, Table, useAnswer } from './parts.js'
 import { Records } from './records.js'
+import { TopicSubjects } from './schemas.js'
 
 /** How much each topic holds: the bytes of one copy, and the offsets from its beginning to its end. */
 async function contents() {
@@ -79,6 +80,7 @@ export function Topic({ name, view = 'records', query }) {
   if (state.error && state.error.status === 404) return html`<h1>${name}</h1><${Failure} error=${state.error} /><p><a href="#/topics">To the topics</a></p>`
   return html`
     <h1>${name}</h1>
+    <${TopicSubjects} topic=${name} />
     <div class="tabs">${tab('records', 'Records')}${tab('partitions', 'Partitions')}${tab('settings', 'Settings')}</div>
     ${VIEWS[view] ? html`<${VIEWS[view]} topic=${name} query=${query} at=${`${at}/${view}`} state=${state} />`
       : html`<p>A topic has no page “${view}”.</p>`}`
