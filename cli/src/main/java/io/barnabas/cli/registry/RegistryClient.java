@@ -1,0 +1,270 @@
+package io.barnabas.cli.registry;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Failures;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client of a registry's HTTP API, which goes on to the next address when one does not answer. Requests throw {@link
+ * RegistryRefusal} for an error of the registry, and {@link CommandFailedException} when none answers. For one thread at a time.
+ */
+public final class RegistryClient implements AutoCloseable {
+    /** Longer than a node waits for a leader of {@code _schemas}, so that its own answer arrives. */
+    static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final String TYPE = "application/vnd.schemaregistry.v1+json";
+    private static final String CLUSTER_PATH = "/v1/metadata/id";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Supplier<RegistryAddresses> addresses;
+    private final RegistryLogin login;
+    private final Duration patience;
+
+    /** The addresses that have not failed yet; the first one is in use. */
+    private final Deque<Endpoint> endpoints = new ArrayDeque<>();
+
+    private @Nullable HttpClient http;
+
+    /** An address with what was learnt about it. */
+    private static final class Endpoint {
+        final URI url;
+        Optional<String> authorization;
+        Optional<String> clusterToVerify;
+
+        Endpoint(URI url, Optional<String> authorization, Optional<String> clusterToVerify) {
+            this.url = url;
+            this.authorization = authorization;
+            this.clusterToVerify = clusterToVerify;
+        }
+
+        @Override
+        public String toString() {
+            return RegistryAddresses.withoutLogin(url.toString());
+        }
+    }
+
+    RegistryClient(Supplier<RegistryAddresses> addresses, RegistryLogin login, Duration patience) {
+        this.addresses = addresses;
+        this.login = login;
+        this.patience = patience;
+    }
+
+    /** Returns a client of any registry, with the settings that its serializers have. */
+    public static RegistryClient of(String urls, Map<String, Object> settings) {
+        RegistryAddresses given = RegistryAddresses.parse(urls);
+        return new RegistryClient(() -> given, new RegistryLogin(settings), PATIENCE);
+    }
+
+    /** Returns a text as one segment of a path, or as a value in a query. */
+    public static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Returns the path of a subject. */
+    public static String subject(String name) {
+        if (name.isEmpty()) {
+            throw new CommandFailedException("the name of the subject is empty");
+        }
+        return "/subjects/" + encoded(name);
+    }
+
+    /** Returns the path of the {@code config} or the {@code mode} of a subject or context; of the registry for no name. */
+    public static String setting(String kind, String scope) {
+        return "/" + kind + (scope.isEmpty() ? "" : "/" + encoded(scope));
+    }
+
+    public JsonNode get(String path) {
+        return call("GET", path, null);
+    }
+
+    /** Returns what is at a path; empty when the registry says that there is nothing. */
+    public Optional<JsonNode> find(String path) {
+        try {
+            return Optional.of(get(path));
+        } catch (RegistryRefusal e) {
+            if (e.status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    public JsonNode post(String path, JsonNode body) {
+        return call("POST", path, body);
+    }
+
+    public JsonNode put(String path, JsonNode body) {
+        return call("PUT", path, body);
+    }
+
+    public JsonNode delete(String path) {
+        return call("DELETE", path, null);
+    }
+
+    /** Returns the id of the cluster that holds the schemas; empty when the registry does not tell. */
+    public String clusterId() {
+        return find(CLUSTER_PATH).map(RegistryClient::clusterId).orElse("");
+    }
+
+    private static String clusterId(JsonNode answer) {
+        return answer.at("/scope/clusters/kafka-cluster").asText();
+    }
+
+    private JsonNode call(String method, String path, @Nullable JsonNode body) {
+        if (endpoints.isEmpty()) {
+            RegistryAddresses found = addresses.get();
+            found.urls().forEach(url -> endpoints.add(new Endpoint(url, login.own(url), found.clusterId())));
+        }
+        List<String> failures = new ArrayList<>();
+        for (; !endpoints.isEmpty(); endpoints.removeFirst()) {
+            Endpoint endpoint = endpoints.getFirst();
+            try {
+                verify(endpoint);
+                return exchange(endpoint, method, path, body);
+            } catch (IOException e) {
+                failures.add(endpoint + " (" + reason(e) + ")");
+                boolean isUnsent = endpoint.clusterToVerify.isPresent()
+                        || e instanceof ConnectException
+                        || e instanceof HttpConnectTimeoutException
+                        || e instanceof SSLException;
+                if (method.equals("DELETE") && !isUnsent) {
+                    throw new CommandFailedException(
+                            "no answer from " + failures.getLast() + "; it may have deleted or not", e);
+                }
+            }
+        }
+        throw new CommandFailedException("no schema registry answers"
+                + (failures.isEmpty()
+                        ? ""
+                        : " at " + String.join(", ", failures.subList(0, Math.min(3, failures.size()))))
+                + "; check its URL, or name one with --schema-registry");
+    }
+
+    /** Refuses an address that was not named by the user, unless this cluster's registry is there. */
+    private void verify(Endpoint endpoint) throws IOException {
+        if (endpoint.clusterToVerify.isEmpty()) {
+            return;
+        }
+        try {
+            if (!clusterId(exchange(endpoint, "GET", CLUSTER_PATH, null)).equals(endpoint.clusterToVerify.get())) {
+                throw new IOException("the registry of another cluster");
+            }
+        } catch (RegistryRefusal e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        endpoint.clusterToVerify = Optional.empty();
+    }
+
+    private JsonNode exchange(Endpoint endpoint, String method, String path, @Nullable JsonNode body)
+            throws IOException {
+        HttpResponse<String> response = send(endpoint, method, path, body);
+        if (response.statusCode() == 401 && endpoint.authorization.isEmpty()) {
+            endpoint.authorization = login.ofCluster(
+                    endpoint.url,
+                    response.headers().firstValue("WWW-Authenticate").orElse(""));
+            response = endpoint.authorization.isPresent() ? send(endpoint, method, path, body) : response;
+        }
+        int status = response.statusCode();
+        if (status == 401) {
+            throw new RegistryRefusal(
+                    status,
+                    status,
+                    endpoint.authorization.isPresent()
+                            ? "the registry at " + endpoint + " does not know the user, or the password is wrong"
+                            : "the registry at " + endpoint
+                                    + " asks for a login: set basic.auth.user.info=USER:PASSWORD in the client's file");
+        }
+        JsonNode answer = parse(response.body());
+        if (status / 100 == 2 && !answer.isMissingNode()) {
+            return answer;
+        }
+        // A node that still starts says 503.
+        if (answer.has("error_code") && status != 503) {
+            throw new RegistryRefusal(
+                    status,
+                    answer.get("error_code").asInt(),
+                    answer.path("message").asText("status " + status));
+        }
+        throw new IOException(answer.path("message").asText("status " + status + ", and no answer of a registry"));
+    }
+
+    private static JsonNode parse(String body) {
+        try {
+            return JSON.readTree(body);
+        } catch (JsonProcessingException e) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    private HttpResponse<String> send(Endpoint endpoint, String method, String path, @Nullable JsonNode body)
+            throws IOException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(endpoint + path))
+                .timeout(patience)
+                .header("Accept", TYPE)
+                .method(
+                        method,
+                        body == null
+                                ? HttpRequest.BodyPublishers.noBody()
+                                : HttpRequest.BodyPublishers.ofString(body.toString()));
+        if (body != null) {
+            request.header("Content-Type", TYPE);
+        }
+        endpoint.authorization.ifPresent(value -> request.header("Authorization", value));
+        try {
+            return http().send(request.build(), HttpResponse.BodyHandlers.ofString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailedException("interrupted", e);
+        }
+    }
+
+    private HttpClient http() {
+        if (http == null) {
+            HttpClient.Builder builder =
+                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
+            login.tls().ifPresent(builder::sslContext);
+            http = builder.build();
+        }
+        return http;
+    }
+
+    private static String reason(IOException failure) {
+        return switch (failure) {
+            case ConnectException e -> "no connection";
+            case HttpTimeoutException e -> "no answer in time";
+            case SSLException e -> "no TLS connection: " + Failures.line(e);
+            default -> Failures.line(failure);
+        };
+    }
+
+    @Override
+    public void close() {
+        if (http != null) {
+            http.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.barnabas.cli.registry;
+
+import io.barnabas.cli.shared.ClusterClient;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option that names a command's schema registry. */
+public final class RegistryOptions {
+    private static final String SETTING = "schema.registry.url";
+
+    @Option(
+            names = "--schema-registry",
+            paramLabel = "URL[,URL...]",
+            description = "The schema registry (default: " + SETTING + " in --client-config, else the cluster's own).")
+    private @Nullable String urls;
+
+    /** Returns a client, which connects with its first request. */
+    public RegistryClient open(ClusterClient cluster) {
+        return open(cluster, RegistryClient.PATIENCE);
+    }
+
+    /** Returns a client that waits this long for each answer. */
+    public RegistryClient open(ClusterClient cluster, Duration patience) {
+        Map<String, Object> settings = cluster.settings();
+        String named = urls != null ? urls : settings.getOrDefault(SETTING, "").toString();
+        RegistryAddresses given = RegistryAddresses.parse(named);
+        return new RegistryClient(
+                named.isBlank() ? () -> RegistryAddresses.of(cluster) : () -> given,
+                new RegistryLogin(settings),
+                patience);
+    }
+}
