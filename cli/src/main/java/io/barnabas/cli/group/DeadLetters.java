@@ -2,6 +2,7 @@ package io.barnabas.cli.group;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.cli.records.Decoder;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.PartitionRef;
@@ -60,9 +61,11 @@ final class DeadLetters {
             return new LetterNotes(record.headers());
         }
 
-        /** Whether the record's key or value contains the text. */
-        boolean contains(String text) {
-            return text(record.key()).contains(text) || text(record.value()).contains(text);
+        /** Whether the record's key or value contains the text, as it is or decoded. */
+        boolean contains(String text, Decoder decoder) {
+            return text(record.key()).contains(text)
+                    || text(record.value()).contains(text)
+                    || decoder.searched(notes().source().topic(), record).contains(text);
         }
 
         static String text(byte[] bytes) {

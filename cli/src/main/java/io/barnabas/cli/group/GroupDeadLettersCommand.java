@@ -1,7 +1,11 @@
 package io.barnabas.cli.group;
 
+import io.barnabas.cli.records.Decoder;
+import io.barnabas.cli.records.Decoding;
+import io.barnabas.cli.records.RecordText;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.net.schema.format.DecodedRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +46,9 @@ final class GroupDeadLettersCommand implements Runnable {
     private ClusterClient cluster;
 
     @Mixin
+    private Decoding decoding;
+
+    @Mixin
     private Output output;
 
     @Parameters(paramLabel = "GROUP", description = "The share group's id.")
@@ -56,10 +63,11 @@ final class GroupDeadLettersCommand implements Runnable {
     @Override
     public void run() {
         List<Map<String, Object>> rows = new ArrayList<>();
-        try (Admin admin = cluster.admin()) {
+        try (Decoder decoder = decoding.open(cluster, spec.commandLine());
+                Admin admin = cluster.admin()) {
             new DeadLetters(cluster, admin, group).read(letter -> {
-                if (filter.map(letter::contains).orElse(true)) {
-                    rows.add(row(letter));
+                if (filter.map(text -> letter.contains(text, decoder)).orElse(true)) {
+                    rows.add(row(letter, decoder.shown(letter.notes().source().topic(), letter.record())));
                 }
                 return rows.size() < max;
             });
@@ -67,25 +75,30 @@ final class GroupDeadLettersCommand implements Runnable {
         output.rows(spec.commandLine().getOut(), rows);
     }
 
-    private Map<String, Object> row(DeadLetters.Letter letter) {
+    private Map<String, Object> row(DeadLetters.Letter letter, DecodedRecord decoded) {
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("topic", letter.notes().source().topic());
         row.put("partition", letter.notes().source().partition());
         row.put("offset", letter.notes().offset());
         row.put("deliveries", letter.notes().deliveries());
         row.put("reason", letter.notes().reason());
-        row.put("key", excerpt(letter.record().key()));
-        row.put("value", excerpt(letter.record().value()));
+        row.put("key", excerpt(letter.record().key(), decoded.key()));
+        row.put("value", excerpt(letter.record().value(), decoded.value()));
+        if (output.format() == Output.Format.JSON) {
+            RecordText.addDecoded(row, decoded);
+        }
         return row;
     }
 
-    private @Nullable String excerpt(byte @Nullable [] bytes) {
+    private @Nullable String excerpt(byte @Nullable [] bytes, Optional<DecodedRecord.Part> decoded) {
         if (bytes == null) {
             return null;
         }
         String text = DeadLetters.Letter.text(bytes);
-        return output.format() == Output.Format.JSON || text.length() <= EXCERPT
-                ? text
-                : text.substring(0, EXCERPT) + "...";
+        if (output.format() == Output.Format.JSON) {
+            return text;
+        }
+        String shown = decoded.map(DecodedRecord.Part::json).orElse(text);
+        return shown.length() <= EXCERPT ? shown : shown.substring(0, EXCERPT) + "...";
     }
 }

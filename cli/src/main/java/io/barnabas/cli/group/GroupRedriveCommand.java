@@ -1,6 +1,8 @@
 package io.barnabas.cli.group;
 
 import io.barnabas.cli.group.DeadLetters.Letter;
+import io.barnabas.cli.records.Decoder;
+import io.barnabas.cli.records.Decoding;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.share.rules.LetterNotes;
@@ -54,6 +56,9 @@ final class GroupRedriveCommand implements Runnable {
     @Mixin
     private ClusterClient cluster;
 
+    @Mixin
+    private Decoding decoding;
+
     @Parameters(paramLabel = "GROUP", description = "The share group's id.")
     private String group;
 
@@ -69,13 +74,14 @@ final class GroupRedriveCommand implements Runnable {
     @Override
     public void run() {
         PrintWriter out = spec.commandLine().getOut();
-        try (Admin admin = cluster.admin();
+        try (Decoder decoder = decoding.open(cluster, spec.commandLine());
+                Admin admin = cluster.admin();
                 Producer<byte[], byte[]> producer = cluster.producer(Map.of("acks", "all"));
                 Consumer<byte[], byte[]> sources = cluster.consumer()) {
             DeadLetters letters = new DeadLetters(cluster, admin, group);
             List<Letter> batch = new ArrayList<>();
             letters.read(letter -> {
-                if (filter.map(letter::contains).orElse(true)) {
+                if (filter.map(text -> letter.contains(text, decoder)).orElse(true)) {
                     batch.add(letter);
                 }
                 if (batch.size() == BATCH) {

@@ -1,5 +1,7 @@
 package io.barnabas.cli.partition;
 
+import io.barnabas.cli.records.Decoder;
+import io.barnabas.cli.records.Decoding;
 import io.barnabas.cli.records.Printing;
 import io.barnabas.cli.records.RecordFilter;
 import io.barnabas.cli.records.Silence;
@@ -11,6 +13,7 @@ import io.barnabas.cli.shared.StandardOutput;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,7 @@ import picocli.CommandLine.Spec;
             "  barnabas partition tail orders:0 --from beginning --max 10 --no-follow",
             "  barnabas partition tail orders --last 20 --where customer.city=Rome",
             "  barnabas partition tail orders --from -10m --output json",
+            "  barnabas partition tail orders --last 5 --no-follow --decode --format '%v\\n'",
             "  barnabas partition tail flights:2 --from 2001-01-15T00:00",
             "  barnabas partition tail ^orders --format '%t %k: %v\\n'"
         })
@@ -47,6 +51,9 @@ public final class PartitionTailCommand implements Runnable {
 
     @Mixin
     private Printing printing;
+
+    @Mixin
+    private Decoding decoding;
 
     @Parameters(
             paramLabel = "TOPIC[:P]",
@@ -89,26 +96,32 @@ public final class PartitionTailCommand implements Runnable {
         PrintWriter out = spec.commandLine().getOut();
         Map<String, Object> isolation =
                 committed ? Map.of(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed") : Map.of();
-        try (Tail tail = new Tail(cluster.consumer(isolation), wanted)) {
+        try (Decoder decoder = decoding.open(cluster, spec.commandLine());
+                Tail tail = new Tail(cluster.consumer(isolation), wanted)) {
+            Predicate<ConsumerRecord<byte[], byte[]>> selected =
+                    record -> filter.test(record, () -> decoder.searched(record.topic(), record));
             printing.nameTopics(tail.hasSeveralTopics());
             if (last == null) {
                 tail.seek(from);
             } else {
-                tail.last(Math.min(last, max), filter).forEach(record -> print(out, record));
+                tail.last(Math.min(last, max), selected).forEach(record -> print(out, record, decoder));
             }
             Silence silence = new Silence(
                     spec, "waiting for new records; --from beginning shows those that are there, Ctrl-C ends");
             if (!noFollow || last == null && max == Long.MAX_VALUE) {
-                tail.run(!noFollow, () -> isWanted(out, silence), record -> !filter.test(record) || print(out, record));
+                tail.run(
+                        !noFollow,
+                        () -> isWanted(out, silence),
+                        record -> !selected.test(record) || print(out, record, decoder));
             } else if (last == null) {
-                tail.first(max, filter).forEach(record -> print(out, record));
+                tail.first(max, selected).forEach(record -> print(out, record, decoder));
             }
         }
     }
 
     /** Prints a record; returns whether more are wanted. */
-    private boolean print(PrintWriter out, ConsumerRecord<byte[], byte[]> record) {
-        printing.print(out, record);
+    private boolean print(PrintWriter out, ConsumerRecord<byte[], byte[]> record, Decoder decoder) {
+        printing.print(out, record, decoder);
         out.flush();
         return ++printed < max;
     }

@@ -80,6 +80,9 @@ public final class ConsumeCommand implements Runnable {
     @Mixin
     private Printing printing;
 
+    @Mixin
+    private Decoding decoding;
+
     @Parameters(paramLabel = "TOPIC", description = "The topic.")
     private String topic;
 
@@ -111,6 +114,7 @@ public final class ConsumeCommand implements Runnable {
     @Override
     public void run() {
         try (Interruption interruption = new Interruption(spec.commandLine().getErr());
+                Decoder decoder = decoding.open(cluster, spec.commandLine());
                 Consumer<byte[], byte[]> consumer = cluster.consumer(config())) {
             boolean isMissing = isMissing(consumer);
             if (isMissing) {
@@ -125,7 +129,7 @@ public final class ConsumeCommand implements Runnable {
                 StandardOutput.requireReader(spec.commandLine().getOut());
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
                 if (!records.isEmpty()) {
-                    print(consumer, records, interruption);
+                    print(consumer, records, decoder, interruption);
                     lastNanos = System.nanoTime();
                 } else if (!hasJoined && System.nanoTime() - startNanos < JOINING.toNanos()) {
                     lastNanos = System.nanoTime();
@@ -160,6 +164,7 @@ public final class ConsumeCommand implements Runnable {
     private void print(
             Consumer<byte[], byte[]> consumer,
             Iterable<ConsumerRecord<byte[], byte[]>> records,
+            Decoder decoder,
             Interruption interruption) {
         PrintWriter out = spec.commandLine().getOut();
         Map<TopicPartition, OffsetAndMetadata> done = new HashMap<>();
@@ -170,7 +175,7 @@ public final class ConsumeCommand implements Runnable {
                 if (printed == ending.max() || interruption.came()) {
                     break;
                 }
-                printing.print(out, record);
+                printing.print(out, record, decoder);
                 printed++;
                 reached.put(
                         new TopicPartition(record.topic(), record.partition()),

@@ -1,6 +1,7 @@
 package io.barnabas.cli.records;
 
 import io.barnabas.cli.shared.Output;
+import io.barnabas.net.schema.format.DecodedRecord;
 import java.io.PrintWriter;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +28,13 @@ public final class Printing {
         namesTopics = isWanted;
     }
 
-    public void print(PrintWriter out, ConsumerRecord<byte[], byte[]> record) {
+    public void print(PrintWriter out, ConsumerRecord<byte[], byte[]> record, Decoder decoder) {
+        DecodedRecord decoded = decoder.shown(record.topic(), record);
         if (format != null) {
-            format.print(out, record);
+            format.print(out, record, decoded);
         } else {
             String topic = namesTopics && output.format() == Output.Format.TABLE ? record.topic() + ":" : "";
-            out.println(topic + RecordText.of(record, output.format()));
+            out.println(topic + RecordText.of(record, decoded, output.format()));
         }
     }
 }

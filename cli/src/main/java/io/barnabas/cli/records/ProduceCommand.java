@@ -1,5 +1,6 @@
 package io.barnabas.cli.records;
 
+import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
@@ -55,6 +56,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  echo 'k:hello' | barnabas produce orders --key-separator :",
             "  barnabas partition tail orders --from -1h --no-follow --output json | barnabas produce copy --records",
+            "  barnabas produce orders orders.jsonl --schema order.avsc",
             "  barnabas produce flights flights.jsonl --key-field origin --timestamp-field date \\",
             "      --timestamp-format 'yyyy/MM/dd HH:mm' --compression zstd"
         })
@@ -76,6 +78,9 @@ public final class ProduceCommand implements Runnable {
 
     @Mixin
     private ClusterClient cluster;
+
+    @Mixin
+    private Encoding encoding;
 
     @Parameters(index = "0", paramLabel = "TOPIC", description = "Where the records go.")
     private String topic;
@@ -142,9 +147,18 @@ public final class ProduceCommand implements Runnable {
     public void run() {
         require("--acks", acks, List.of("0", "1", "all"));
         require("--compression", compression, List.of("none", "gzip", "snappy", "lz4", "zstd"));
-        RecordSource source = new RecordSource(topic, separator(), keyField, timestampField, format());
-        try (InputStream input = open();
-                LineRecords records = new LineRecords(input, wholeRecords, source, this::addressed)) {
+        RecordSource source =
+                new RecordSource(topic, separator(), keyField, timestampField, format(), encoding.encodesValues());
+        encoding.check(
+                spec.commandLine(),
+                wholeRecords || keyField.isPresent() || separator().isPresent());
+        try (RegistryClient registry = encoding.registry(cluster);
+                InputStream input = open();
+                LineRecords records = new LineRecords(
+                        input,
+                        wholeRecords,
+                        source,
+                        encoding.encoder(registry, topic).andThen(this::addressed)::apply)) {
             send(records);
         } catch (FileSystemException e) {
             throw new CommandFailedException(Failures.line(e), e);

@@ -2,8 +2,9 @@ package io.barnabas.cli.records;
 
 import io.barnabas.net.client.BytesText;
 import io.barnabas.net.client.JsonField;
+import io.barnabas.net.schema.format.DecodedRecord;
 import java.nio.charset.StandardCharsets;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** The options that select records by their contents, as the console's fields do. */
-public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte[]>> {
+public final class RecordFilter {
 
     @Option(
             names = "--contains",
@@ -24,13 +25,21 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
             names = "--where",
             paramLabel = "FIELD=VALUE",
             converter = FieldConverter.class,
-            description = "Only records whose value is JSON with this, such as customer.city=Rome.")
+            description =
+                    "Only records whose value is JSON, or is decoded to JSON, with this, such as customer.city=Rome.")
     private @Nullable JsonField field;
 
-    @Override
-    public boolean test(ConsumerRecord<byte[], byte[]> record) {
-        return (text == null || contains(record, letters(text.getBytes(StandardCharsets.UTF_8))))
-                && (field == null || record.value() != null && field.test(BytesText.of(record.value())));
+    /** Whether a record is selected; it is decoded only when there is something to look for. */
+    public boolean test(ConsumerRecord<byte[], byte[]> record, Supplier<DecodedRecord> decoding) {
+        DecodedRecord decoded = text == null && field == null ? DecodedRecord.NONE : decoding.get();
+        return (text == null
+                        || decoded.contains(text)
+                        || contains(record, letters(text.getBytes(StandardCharsets.UTF_8))))
+                && (field == null || (record.value() != null && field.test(json(record, decoded))));
+    }
+
+    private static String json(ConsumerRecord<byte[], byte[]> record, DecodedRecord decoded) {
+        return decoded.value().map(DecodedRecord.Part::json).orElseGet(() -> BytesText.of(record.value()));
     }
 
     private static boolean contains(ConsumerRecord<byte[], byte[]> record, String wanted) {

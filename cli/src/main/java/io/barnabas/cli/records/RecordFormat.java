@@ -1,11 +1,13 @@
 package io.barnabas.cli.records;
 
 import io.barnabas.cli.shared.StandardOutput;
+import io.barnabas.net.schema.format.DecodedRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -19,7 +21,12 @@ final class RecordFormat {
             "%%t topic, %%p partition, %%o offset, %%k key, %%v or %%s value, %%K and %%S their lengths, %%T time, %%h headers,"
                     + " %%%% a percent sign, and \\n, \\t and \\\\.";
 
-    private final List<Function<ConsumerRecord<byte[], byte[]>, Object>> parts = new ArrayList<>();
+    private final List<Part> parts = new ArrayList<>();
+
+    /** A placeholder, or the text between two. */
+    private interface Part {
+        Object of(ConsumerRecord<byte[], byte[]> record, DecodedRecord decoded);
+    }
 
     private RecordFormat(String text) {
         StringBuilder words = new StringBuilder();
@@ -29,7 +36,7 @@ final class RecordFormat {
             if (letter == '%' && !isLast) {
                 String before = words.toString();
                 words.setLength(0);
-                parts.add(record -> before);
+                parts.add((record, decoded) -> before);
                 parts.add(part(text.charAt(++i)));
             } else if (letter == '\\' && !isLast) {
                 words.append(escaped(text.charAt(++i)));
@@ -37,7 +44,7 @@ final class RecordFormat {
                 words.append(letter);
             }
         }
-        parts.add(record -> words);
+        parts.add((record, decoded) -> words);
     }
 
     private static char escaped(char letter) {
@@ -50,14 +57,23 @@ final class RecordFormat {
         };
     }
 
-    private static Function<ConsumerRecord<byte[], byte[]>, Object> part(char letter) {
+    private static Part part(char letter) {
+        return switch (letter) {
+            case 'k' -> (record, decoded) -> bytes(record.key(), decoded.key());
+            case 'v', 's' -> (record, decoded) -> bytes(record.value(), decoded.value());
+            default -> {
+                Function<ConsumerRecord<byte[], byte[]>, Object> field = field(letter);
+                yield (record, decoded) -> field.apply(record);
+            }
+        };
+    }
+
+    private static Function<ConsumerRecord<byte[], byte[]>, Object> field(char letter) {
         return switch (letter) {
             case 't' -> ConsumerRecord::topic;
             case 'p' -> ConsumerRecord::partition;
             case 'o' -> ConsumerRecord::offset;
             case 'T' -> ConsumerRecord::timestamp;
-            case 'k' -> record -> bytes(record.key());
-            case 'v', 's' -> record -> bytes(record.value());
             case 'K' -> ConsumerRecord::serializedKeySize;
             case 'S' -> ConsumerRecord::serializedValueSize;
             case 'h' -> RecordFormat::headers;
@@ -66,16 +82,20 @@ final class RecordFormat {
         };
     }
 
-    /** Prints a record; its own bytes are written as they are. */
-    void print(PrintWriter out, ConsumerRecord<byte[], byte[]> record) {
-        for (Function<ConsumerRecord<byte[], byte[]>, Object> part : parts) {
-            Object shown = part.apply(record);
+    /** Prints a record; bytes that are not decoded are written as they are. */
+    void print(PrintWriter out, ConsumerRecord<byte[], byte[]> record, DecodedRecord decoded) {
+        for (Part part : parts) {
+            Object shown = part.of(record, decoded);
             if (shown instanceof byte[] bytes) {
                 StandardOutput.write(out, bytes);
             } else {
                 out.print(shown);
             }
         }
+    }
+
+    private static byte[] bytes(byte[] bytes, Optional<DecodedRecord.Part> decoded) {
+        return decoded.map(part -> part.json().getBytes(StandardCharsets.UTF_8)).orElseGet(() -> bytes(bytes));
     }
 
     private static byte[] bytes(byte[] bytes) {

@@ -26,20 +26,22 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  * @param keyField the field of a JSON line that is the key
  * @param timestampField the field of a JSON line that is the record's timestamp
  * @param timestampFormat the format of that field, empty for the formats that {@link Times} reads
+ * @param jsonValues whether values are JSON that is encoded later
  */
 record RecordSource(
         String topic,
         Optional<String> keySeparator,
         Optional<String> keyField,
         Optional<String> timestampField,
-        Optional<DateTimeFormatter> timestampFormat) {
+        Optional<DateTimeFormatter> timestampFormat,
+        boolean jsonValues) {
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final int EXCERPT = 80;
 
     /** Whether an empty line is no record, but the end of a file or a gap in it. */
     boolean skips(byte[] line) {
-        return isJson()
+        return (isJson() || jsonValues)
                 ? new String(line, StandardCharsets.UTF_8).isBlank()
                 : keySeparator.isPresent() && line.length == 0;
     }

@@ -3,10 +3,12 @@ package io.barnabas.cli.records;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.client.BytesText;
 import io.barnabas.net.client.HeadersJson;
+import io.barnabas.net.schema.format.DecodedRecord;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,17 +25,37 @@ public final class RecordText {
 
     private RecordText() {}
 
-    public static String of(ConsumerRecord<byte[], byte[]> record, Output.Format format) {
-        return format == Output.Format.JSON ? json(record) : line(record);
+    public static String of(ConsumerRecord<byte[], byte[]> record, DecodedRecord decoded, Output.Format format) {
+        return format == Output.Format.JSON ? json(record, decoded) : line(record, decoded);
     }
 
     public static String line(ConsumerRecord<byte[], byte[]> record) {
-        return record.partition() + ":" + record.offset() + "  " + Instant.ofEpochMilli(record.timestamp()) + "  "
-                + (record.key() == null ? "-" : BytesText.of(record.key())) + "  "
-                + (record.value() == null ? "(tombstone)" : BytesText.of(record.value()));
+        return line(record, DecodedRecord.NONE);
     }
 
-    private static String json(ConsumerRecord<byte[], byte[]> record) {
+    private static String line(ConsumerRecord<byte[], byte[]> record, DecodedRecord decoded) {
+        return record.partition() + ":" + record.offset() + "  " + Instant.ofEpochMilli(record.timestamp()) + "  "
+                + (record.key() == null ? "-" : text(record.key(), decoded.key())) + "  "
+                + (record.value() == null ? "(tombstone)" : text(record.value(), decoded.value()));
+    }
+
+    private static String text(byte[] bytes, Optional<DecodedRecord.Part> decoded) {
+        return decoded.map(DecodedRecord.Part::json).orElseGet(() -> BytesText.of(bytes));
+    }
+
+    /** Adds what is decoded to the fields of JSON output. Key and value stay, so that the record can be written again. */
+    public static void addDecoded(Map<String, Object> fields, DecodedRecord decoded) {
+        decoded.key().ifPresent(part -> {
+            fields.put("decodedKey", new RawValue(part.json()));
+            fields.put("keySchema", part.schema());
+        });
+        decoded.value().ifPresent(part -> {
+            fields.put("decodedValue", new RawValue(part.json()));
+            fields.put("valueSchema", part.schema());
+        });
+    }
+
+    private static String json(ConsumerRecord<byte[], byte[]> record, DecodedRecord decoded) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("topic", record.topic());
         fields.put("partition", record.partition());
@@ -47,6 +69,7 @@ public final class RecordText {
             headers.add(header.key(), header.value() == null ? null : BytesText.of(header.value()));
         }
         fields.put("headers", headers.values());
+        addDecoded(fields, decoded);
         try {
             return JSON.writeValueAsString(fields);
         } catch (JsonProcessingException e) {

@@ -79,6 +79,9 @@ public final class TakeCommand implements Runnable {
     @Mixin
     private Printing printing;
 
+    @Mixin
+    private Decoding decoding;
+
     @Parameters(paramLabel = "TOPIC", description = "The topic.")
     private String topic;
 
@@ -104,6 +107,7 @@ public final class TakeCommand implements Runnable {
         queue.note().ifPresent(spec.commandLine().getErr()::println);
         Silence silence = new Silence(spec, "waiting for records to take; Ctrl-C ends");
         try (Interruption interruption = new Interruption(spec.commandLine().getErr());
+                Decoder decoder = decoding.open(cluster, spec.commandLine());
                 ShareConsumer<byte[], byte[]> consumer = cluster.shareConsumer(config())) {
             consumer.subscribe(List.of(topic));
             PrintWriter out = spec.commandLine().getOut();
@@ -118,7 +122,7 @@ public final class TakeCommand implements Runnable {
                 }
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
                 if (!records.isEmpty()) {
-                    print(consumer, records, interruption);
+                    print(consumer, records, decoder, interruption);
                     lastNanos = System.nanoTime();
                 }
                 silence.check(printed);
@@ -135,13 +139,14 @@ public final class TakeCommand implements Runnable {
     private void print(
             ShareConsumer<byte[], byte[]> consumer,
             ConsumerRecords<byte[], byte[]> records,
+            Decoder decoder,
             Interruption interruption) {
         long untilNanos = System.nanoTime() + PATIENCE.toNanos();
         Optional<OutputException> failure = Optional.empty();
         for (ConsumerRecord<byte[], byte[]> record : records) {
             boolean isWanted = failure.isEmpty() && printed < ending.max() && !interruption.came();
             if (isWanted) {
-                failure = show(record, untilNanos);
+                failure = show(record, decoder, untilNanos);
             }
             boolean isShown = isWanted && failure.isEmpty();
             consumer.acknowledge(record, isShown ? then.type : AcknowledgeType.RELEASE);
@@ -153,10 +158,10 @@ public final class TakeCommand implements Runnable {
         });
     }
 
-    private Optional<OutputException> show(ConsumerRecord<byte[], byte[]> record, long untilNanos) {
+    private Optional<OutputException> show(ConsumerRecord<byte[], byte[]> record, Decoder decoder, long untilNanos) {
         PrintWriter out = spec.commandLine().getOut();
         try {
-            printing.print(out, record);
+            printing.print(out, record, decoder);
             StandardOutput.handOver(out, untilNanos);
             return Optional.empty();
         } catch (OutputException e) {

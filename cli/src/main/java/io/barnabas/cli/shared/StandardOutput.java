@@ -112,6 +112,11 @@ public final class StandardOutput extends PrintWriter {
         }
     }
 
+    /** Whether a person sees the output. */
+    public static boolean isTerminal(PrintWriter out) {
+        return out instanceof StandardOutput standard && standard.sink.target == Target.TERMINAL;
+    }
+
     /** Whether a person sees messages on the standard error. */
     public static boolean isWatched(PrintWriter out) {
         return out instanceof StandardOutput && isErrorOnTerminal();

@@ -18,7 +18,7 @@ class LineRecordsTest {
             value = {"false | v", "true | {\"value\":\"v\"}"})
     void theCommandLineAddsToLinesAndToWholeRecords(boolean whole, String line) throws IOException {
         RecordSource source =
-                new RecordSource("t", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+                new RecordSource("t", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
         try (LineRecords records = new LineRecords(
                 new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8)),
                 whole,

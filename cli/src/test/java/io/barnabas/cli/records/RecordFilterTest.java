@@ -3,6 +3,7 @@ package io.barnabas.cli.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.net.schema.format.DecodedRecord;
 import java.nio.charset.StandardCharsets;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ import picocli.CommandLine.ParameterException;
 class RecordFilterTest {
 
     private static boolean finds(String option, String wanted, ConsumerRecord<byte[], byte[]> record) {
-        return CommandLine.populateCommand(new RecordFilter(), option, wanted).test(record);
+        return CommandLine.populateCommand(new RecordFilter(), option, wanted).test(record, () -> DecodedRecord.NONE);
     }
 
     private static ConsumerRecord<byte[], byte[]> record(String value) {

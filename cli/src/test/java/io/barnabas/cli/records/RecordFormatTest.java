@@ -3,6 +3,7 @@ package io.barnabas.cli.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.net.schema.format.DecodedRecord;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,7 @@ class RecordFormatTest {
                 new ConsumerRecord<>("orders", 2, 17, null, "two coffees".getBytes(StandardCharsets.UTF_8));
         record.headers().add("from", "web".getBytes(StandardCharsets.UTF_8));
         StringWriter text = new StringWriter();
-        new RecordFormat.Converter().convert(format).print(new PrintWriter(text, true), record);
+        new RecordFormat.Converter().convert(format).print(new PrintWriter(text, true), record, DecodedRecord.NONE);
         return text.toString();
     }
 

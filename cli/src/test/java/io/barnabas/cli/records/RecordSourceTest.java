@@ -16,11 +16,12 @@ class RecordSourceTest {
     private static final String FLIGHT = "{\"date\":\"2001/01/10 18:20\",\"origin\":\"MIA\",\"delay\":25}";
 
     private static RecordSource plain() {
-        return new RecordSource("t", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        return new RecordSource("t", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
     }
 
     private static RecordSource separated(String separator) {
-        return new RecordSource("t", Optional.of(separator), Optional.empty(), Optional.empty(), Optional.empty());
+        return new RecordSource(
+                "t", Optional.of(separator), Optional.empty(), Optional.empty(), Optional.empty(), false);
     }
 
     private static RecordSource json(String keyField, String timestampField, String format) {
@@ -29,7 +30,8 @@ class RecordSourceTest {
                 Optional.empty(),
                 Optional.ofNullable(keyField),
                 Optional.ofNullable(timestampField),
-                Optional.ofNullable(format).map(DateTimeFormatter::ofPattern));
+                Optional.ofNullable(format).map(DateTimeFormatter::ofPattern),
+                false);
     }
 
     private static byte[] bytes(String text) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.net.schema.format.DecodedRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,8 @@ class RecordTextTest {
         ConsumerRecord<byte[], byte[]> tombstone = new ConsumerRecord<>(
                 "orders", 1, 5, 77, TimestampType.CREATE_TIME, 1, 0, bytes("Zürich"), null, headers, Optional.of(1));
 
-        ProducerRecord<byte[], byte[]> read = RecordText.read("copy", RecordText.of(tombstone, Output.Format.JSON))
+        ProducerRecord<byte[], byte[]> read = RecordText.read(
+                        "copy", RecordText.of(tombstone, DecodedRecord.NONE, Output.Format.JSON))
                 .orElseThrow();
 
         assertThat(read.topic()).isEqualTo("copy");

@@ -1,0 +1,96 @@
+package io.barnabas.cli.records;
+
+import io.barnabas.cli.registry.RegistryClient;
+import io.barnabas.cli.registry.RegistryRefusal;
+import io.barnabas.cli.registry.RemoteSchemas;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Controls;
+import io.barnabas.cli.shared.Failures;
+import io.barnabas.net.schema.format.DecodedRecord;
+import io.barnabas.net.schema.format.RecordDecoder;
+import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.SchemaId;
+import io.barnabas.net.schema.rules.RegistryError;
+import java.io.PrintWriter;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** The decoder of a command's records. When the registry fails, it says so once, and the records stay as they are. */
+public final class Decoder implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** How long a registry that did not answer is left alone. */
+    private static final Duration PAUSE = Duration.ofMinutes(1);
+
+    private final RegistryClient registry;
+    private final boolean shows;
+    private final boolean searches;
+    private final PrintWriter err;
+    private @Nullable RecordDecoder decoder;
+    private long nextTryNs = System.nanoTime();
+    private boolean hasWarned;
+
+    Decoder(RegistryClient registry, boolean shows, boolean searches, PrintWriter err) {
+        this.registry = registry;
+        this.shows = shows;
+        this.searches = searches;
+        this.err = err;
+    }
+
+    /** Returns what is printed of a record that was first written to this topic. */
+    public DecodedRecord shown(String topic, ConsumerRecord<byte[], byte[]> record) {
+        return shows ? decode(topic, record) : DecodedRecord.NONE;
+    }
+
+    /** Returns what filters see of a record beside its bytes. */
+    public DecodedRecord searched(String topic, ConsumerRecord<byte[], byte[]> record) {
+        return searches ? decode(topic, record) : DecodedRecord.NONE;
+    }
+
+    private DecodedRecord decode(String topic, ConsumerRecord<byte[], byte[]> record) {
+        if (decoder == null) {
+            decoder = new RecordDecoder(this::find, System::nanoTime);
+        }
+        return decoder.decode(topic, buffer(record.key()), buffer(record.value()), name -> {
+            Header header = record.headers().lastHeader(name);
+            return header == null ? null : header.value();
+        });
+    }
+
+    private static @Nullable ByteBuffer buffer(byte @Nullable [] bytes) {
+        return bytes == null ? null : ByteBuffer.wrap(bytes);
+    }
+
+    private Optional<RecordDecoder.Found> find(SchemaId id, String subject) {
+        if (System.nanoTime() - nextTryNs < 0) {
+            return Optional.empty();
+        }
+        try {
+            return new RemoteSchemas(registry).find(id, subject);
+        } catch (SchemaException e) {
+            warn("the schema with " + id + " is invalid: " + e.getMessage());
+        } catch (RegistryRefusal | CommandFailedException e) {
+            if (!(e instanceof RegistryRefusal refusal && refusal.is(RegistryError.FORBIDDEN))) {
+                nextTryNs = System.nanoTime() + PAUSE.toNanos();
+            }
+            warn(Failures.line(e));
+        }
+        return Optional.empty();
+    }
+
+    private void warn(String reason) {
+        if (!hasWarned) {
+            err.println("some records are not decoded: " + Controls.shown(reason));
+            hasWarned = true;
+        }
+    }
+
+    @Override
+    public void close() {
+        registry.close();
+    }
+}

@@ -1,0 +1,87 @@
+package io.barnabas.cli.records;
+
+import io.barnabas.cli.registry.RegistryClient;
+import io.barnabas.cli.registry.RegistryOptions;
+import io.barnabas.cli.shared.ClusterClient;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** The options for writing JSON in the wire format of a schema. */
+final class Encoding {
+    private static final String SOURCE = "SUBJECT[:VERSION]|FILE";
+
+    @Mixin
+    private RegistryOptions registry;
+
+    @Option(
+            names = "--schema",
+            paramLabel = SOURCE,
+            arity = "0..1",
+            description =
+                    "Values are JSON, and are written with this schema. A file is registered under TOPIC-value; nothing"
+                            + " means the latest version of TOPIC-value.")
+    private @Nullable String valueSchema;
+
+    @Option(
+            names = "--key-schema",
+            paramLabel = SOURCE,
+            arity = "0..1",
+            description = "The same for keys and TOPIC-key. A key that is a string needs no quotes.")
+    private @Nullable String keySchema;
+
+    @Option(
+            names = "--message",
+            paramLabel = "NAME",
+            description = "The Protobuf message of values (default: the first).")
+    private Optional<String> valueMessage = Optional.empty();
+
+    @Option(names = "--key-message", paramLabel = "NAME", description = "The Protobuf message of keys.")
+    private Optional<String> keyMessage = Optional.empty();
+
+    boolean encodesValues() {
+        return valueSchema != null;
+    }
+
+    /** Refuses options that would have no effect. */
+    void check(CommandLine command, boolean hasKeys) {
+        if ((valueMessage.isPresent() && valueSchema == null) || (keyMessage.isPresent() && keySchema == null)) {
+            throw new ParameterException(command, "--message needs --schema, and --key-message needs --key-schema");
+        }
+        if (keySchema != null && !hasKeys) {
+            throw new ParameterException(
+                    command, "--key-schema needs keys: give --key-separator, --key-field or --records");
+        }
+    }
+
+    RegistryClient registry(ClusterClient cluster) {
+        return registry.open(cluster);
+    }
+
+    /** Returns the step that encodes the key and the value of each record; null stays null. */
+    UnaryOperator<ProducerRecord<byte[], byte[]>> encoder(RegistryClient client, String topic) {
+        if (keySchema == null && valueSchema == null) {
+            return UnaryOperator.identity();
+        }
+        Optional<Encoder> keys =
+                Optional.ofNullable(keySchema).map(source -> Encoder.of(client, source, topic + "-key", keyMessage));
+        Optional<Encoder> values = Optional.ofNullable(valueSchema)
+                .map(source -> Encoder.of(client, source, topic + "-value", valueMessage));
+        return record -> new ProducerRecord<>(
+                record.topic(),
+                record.partition(),
+                record.timestamp(),
+                keys.isEmpty() || record.key() == null
+                        ? record.key()
+                        : keys.get().key(record.key()),
+                values.isEmpty() || record.value() == null
+                        ? record.value()
+                        : values.get().value(record.value()),
+                record.headers());
+    }
+}
