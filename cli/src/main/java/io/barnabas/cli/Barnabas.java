@@ -17,6 +17,7 @@ import io.barnabas.cli.quorum.QuorumCommand;
 import io.barnabas.cli.records.ConsumeCommand;
 import io.barnabas.cli.records.ProduceCommand;
 import io.barnabas.cli.records.TakeCommand;
+import io.barnabas.cli.schema.SchemaCommand;
 import io.barnabas.cli.shared.Controls;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.OutputException;
@@ -86,6 +87,7 @@ public final class Barnabas implements Callable<Integer> {
             PartitionTailCommand.class,
             ConsumeCommand.class,
             TakeCommand.class,
+            SchemaCommand.class,
             GroupCommand.class,
             TransactionCommand.class,
             PartitionCommand.class,

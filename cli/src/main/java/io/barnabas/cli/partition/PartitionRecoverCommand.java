@@ -2,6 +2,7 @@ package io.barnabas.cli.partition;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.ReplicaConditions;
 import io.barnabas.net.client.KafkaConnection;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Scanner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -111,7 +111,7 @@ final class PartitionRecoverCommand implements Runnable {
             }
             out.flush();
             if (!yes) {
-                confirm(out, wanted.all ? "all" : hurt.getFirst().name());
+                Confirmation.require(out, wanted.all ? "all" : hurt.getFirst().name());
             }
             for (HurtPartition partition : hurt) {
                 int chosen = from(partition);
@@ -166,15 +166,6 @@ final class PartitionRecoverCommand implements Runnable {
                 .filter(partition ->
                         node == null || partition.info().replicas().stream().anyMatch(replica -> replica.id() == node))
                 .toList();
-    }
-
-    private static void confirm(PrintWriter out, String word) {
-        out.print("Type " + word + " to go on: ");
-        out.flush();
-        Scanner in = new Scanner(System.in, System.getProperty("stdin.encoding", "UTF-8"));
-        if (!in.hasNextLine() || !in.nextLine().strip().equals(word)) {
-            throw new CommandFailedException("nothing was changed");
-        }
     }
 
     private void elect(Node chosen, HurtPartition partition) {

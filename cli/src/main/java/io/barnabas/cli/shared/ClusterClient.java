@@ -154,7 +154,8 @@ public final class ClusterClient {
         return settings;
     }
 
-    private static Map<String, Object> read(Path file) {
+    /** Reads the settings of a client. */
+    public static Map<String, Object> read(Path file) {
         try {
             Map<String, Object> read = new HashMap<>();
             PropertiesText.read(file).forEach((key, value) -> read.put((String) key, value));

@@ -1,0 +1,84 @@
+package io.barnabas.cli.schema;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.cli.registry.RegistryClient;
+import io.barnabas.cli.registry.RegistryOptions;
+import io.barnabas.cli.registry.VersionRef;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Output;
+import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** The command that says whether a schema is compatible with a subject, and why not. */
+@Command(
+        name = "check",
+        description =
+                "Say whether a subject would take a schema, and why not; exit code 1 when it would not. Changes nothing.",
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas schema check orders-value order.avsc",
+            "  barnabas schema check orders-value order.avsc --version 1"
+        })
+final class SchemaCheckCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private RegistryOptions registry;
+
+    @Mixin
+    private Output output;
+
+    @Mixin
+    private SchemaInput input;
+
+    @Mixin
+    private VersionOption version;
+
+    @Override
+    public Integer call() {
+        PrintWriter out = spec.commandLine().getOut();
+        String subject = input.subject();
+        String versions = RegistryClient.subject(subject) + "/versions";
+        Optional<VersionRef> only = version.of(subject);
+        try (RegistryClient client = registry.open(cluster)) {
+            JsonNode answer = client.post(
+                    "/compatibility" + only.map(VersionRef::path).orElse(versions) + input.query() + "&verbose=true",
+                    input.request(client));
+            boolean isCompatible = answer.path("is_compatible").asBoolean();
+            List<String> reasons =
+                    answer.path("messages").valueStream().map(JsonNode::asText).toList();
+            String level = SubjectSetting.COMPATIBILITY.inForce(client, subject);
+            if (output.format() == Output.Format.JSON) {
+                Map<String, Object> fields = new LinkedHashMap<>();
+                fields.put("compatible", isCompatible);
+                fields.put("compatibility", level);
+                fields.put("reasons", reasons);
+                output.one(out, fields);
+            } else if (isCompatible && client.find(versions).isEmpty()) {
+                out.println("Valid; " + subject + " has no version to compare it with");
+            } else if (isCompatible && level.equals("NONE")) {
+                out.println("Valid; not compared, since the compatibility of " + subject + " is NONE");
+            } else {
+                out.println((isCompatible ? "Compatible" : "Not compatible") + " with "
+                        + only.map(VersionRef::toString).orElse(subject) + " (" + level + ")");
+                reasons.forEach(reason -> out.println("  " + reason));
+            }
+            return isCompatible ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.barnabas.cli.schema;
+
+import io.barnabas.cli.registry.RegistryClient;
+import io.barnabas.cli.registry.RegistryOptions;
+import io.barnabas.cli.registry.RegistryRefusal;
+import io.barnabas.cli.registry.VersionRef;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Confirmation;
+import io.barnabas.cli.shared.Counts;
+import io.barnabas.net.schema.rules.RegistryError;
+import java.io.PrintWriter;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The command that deletes a subject or one of its versions. */
+@Command(
+        name = "delete",
+        description =
+                "Delete a subject, or one version. Records that were written with it stay readable, unless --permanent is given.",
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas schema delete orders-value --version 3",
+            "  barnabas schema delete orders-value --permanent"
+        })
+final class SchemaDeleteCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private RegistryOptions registry;
+
+    @Mixin
+    private VersionOption version;
+
+    @Parameters(paramLabel = "SUBJECT", description = "The subject.")
+    private String subject;
+
+    @Option(names = "--permanent", description = "Remove the schemas for good, soft-deleted ones too. Asks first.")
+    private boolean permanent;
+
+    @Option(names = "--yes", description = "Do not ask.")
+    private boolean yes;
+
+    @Override
+    public void run() {
+        PrintWriter out = spec.commandLine().getOut();
+        try (RegistryClient client = registry.open(cluster)) {
+            // By its number, since "latest" means another version after the first of two deletions.
+            Optional<VersionRef> one = version.of(subject)
+                    .map(named -> new VersionRef(
+                            subject,
+                            client.get(named.pathWithDeleted()).path("version").asText()));
+            String path = one.map(VersionRef::path).orElse(RegistryClient.subject(subject));
+            String what = one.map(named -> "version " + named.version() + " of " + subject)
+                    .orElseGet(() -> subject + " with "
+                            + Counts.of(
+                                    client.get(path + "/versions?deleted=true").size(), "version"));
+            if (permanent && !yes) {
+                out.println("This removes " + what
+                        + " for good. Records that name such a schema cannot be decoded afterwards.");
+                Confirmation.require(out, subject);
+            }
+            if (!softDelete(client, path) && !permanent) {
+                out.println("Soft-deleted already: " + what + "; --permanent removes it for good");
+            } else if (permanent) {
+                purge(client, path);
+                out.println("Deleted " + what + " for good");
+            } else {
+                out.println("Deleted " + what + "; records that were written with it stay readable");
+            }
+        }
+    }
+
+    /** Returns false when it was soft-deleted before. */
+    private static boolean softDelete(RegistryClient client, String path) {
+        try {
+            client.delete(path);
+            return true;
+        } catch (RegistryRefusal e) {
+            if (e.is(RegistryError.SUBJECT_SOFT_DELETED) || e.is(RegistryError.VERSION_SOFT_DELETED)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private static void purge(RegistryClient client, String path) {
+        try {
+            client.delete(path + "?permanent=true");
+        } catch (RegistryRefusal e) {
+            throw new CommandFailedException("it is soft-deleted, but not removed for good: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.barnabas.cli.schema;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.cli.registry.RegistryClient;
+import io.barnabas.cli.registry.RegistryOptions;
+import io.barnabas.cli.registry.RemoteSchemas;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Output;
+import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** The command that registers a schema under a subject. */
+@Command(
+        name = "register",
+        description =
+                "Add a schema to a subject, if it is compatible. One that the subject has already keeps its version.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas schema register orders-value order.avsc",
+            "  barnabas schema register orders-value order.proto --reference customer.proto=customer:2"
+        })
+final class SchemaRegisterCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private RegistryOptions registry;
+
+    @Mixin
+    private Output output;
+
+    @Mixin
+    private SchemaInput input;
+
+    @Override
+    public void run() {
+        PrintWriter out = spec.commandLine().getOut();
+        try (RegistryClient client = registry.open(cluster)) {
+            ObjectNode request = input.request(client);
+            String path = RegistryClient.subject(input.subject());
+            JsonNode registered = client.post(path + "/versions" + input.query(), request);
+            // Older registries answer with the id alone.
+            int version = (registered.has("version") ? registered : client.post(path + input.query(), request))
+                    .path("version")
+                    .asInt();
+            int id = registered.path("id").asInt();
+            if (output.format() == Output.Format.JSON) {
+                Map<String, Object> fields = new LinkedHashMap<>();
+                fields.put("subject", input.subject());
+                fields.put("version", version);
+                fields.put("id", id);
+                fields.put("type", RemoteSchemas.type(request));
+                output.one(out, fields);
+            } else {
+                out.println("Registered as version " + version + " of " + input.subject() + ": id " + id + ", "
+                        + RemoteSchemas.type(request));
+            }
+        }
+    }
+}
