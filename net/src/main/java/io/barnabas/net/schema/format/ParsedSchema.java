@@ -18,6 +18,11 @@ public interface ParsedSchema {
     /** The text for {@code normalize=true}: the same also for texts that differ in an order that has no meaning. */
     String normalizedText();
 
+    /** Whether a lookup without {@code normalize=true} takes another schema for this one. */
+    default boolean isSameAs(ParsedSchema other) {
+        return text().equals(other.text());
+    }
+
     /** Returns the text in a {@code format} of the API, such as {@code serialized}; {@link #text} for an unknown one. */
     default String text(String format) {
         return text();

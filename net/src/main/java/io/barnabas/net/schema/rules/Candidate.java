@@ -41,7 +41,7 @@ final class Candidate {
         this.parsed = call.resolver().parse(given, subject.context());
         // An imported text stays as it is, and with it its GUID. A descriptor in base64 has no semicolon or brace.
         boolean asGiven = mode.imports() && given.text().chars().anyMatch(c -> c == ';' || c == '{');
-        this.schema = asGiven ? given : given.withText(text(parsed));
+        this.schema = asGiven ? given : given.withText(this.normalize ? parsed.normalizedText() : parsed.text());
     }
 
     private Schema given(JsonNode request) {
@@ -83,10 +83,6 @@ final class Candidate {
                 (sorted ? fixed.sorted(Comparator.comparing(Schema.Reference::name)) : fixed).toList());
     }
 
-    private String text(ParsedSchema of) {
-        return normalize ? of.normalizedText() : of.text();
-    }
-
     /** Returns the newest of these versions that has this schema. */
     Optional<RegisteredSchema> findIn(List<RegisteredSchema> versions) {
         Annotations completed = completed().annotations();
@@ -109,7 +105,8 @@ final class Candidate {
     private boolean isEquivalent(RegisteredSchema other) {
         try {
             if (hasReferencesOf(other)) {
-                return text(call.resolver().parse(other)).equals(text(parsed));
+                ParsedSchema stored = call.resolver().parse(other);
+                return normalize ? stored.normalizedText().equals(parsed.normalizedText()) : stored.isSameAs(parsed);
             }
             // Java's generated Avro classes hold their schema with all references written out.
             return schema.references().isEmpty()

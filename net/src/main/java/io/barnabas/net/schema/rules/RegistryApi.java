@@ -158,11 +158,11 @@ public final class RegistryApi {
 
     private static Response run(Route route, Call call, RegistryImage before) {
         JsonNode body = route.handler().apply(call);
-        boolean dryRun =
-                call.flag("dryRun") && String.join("", route.template()).startsWith("associations");
+        String path = String.join("/", route.template());
+        boolean dryRun = call.flag("dryRun") && path.startsWith("associations");
         // The text of a schema is sent as it is.
         return new Response(
-                body.isMissingNode() ? 204 : 200,
+                body.isMissingNode() ? 204 : path.startsWith("associations:batch") ? 207 : 200,
                 body.isContainerNode() ? body.toString() : body.asText(),
                 dryRun ? List.of() : call.draft().changes(),
                 dryRun ? before : call.image());

@@ -36,7 +36,7 @@ final class SchemaRoutes {
     static JsonNode get(Call call) {
         RegisteredSchema found = find(call).getFirst();
         ObjectNode json = call.show(found);
-        if (call.text("subject").isEmpty()) {
+        if (!call.part("guid").isEmpty()) {
             json.remove(List.of("subject", "version"));
         }
         if (call.flag("fetchMaxId")) {

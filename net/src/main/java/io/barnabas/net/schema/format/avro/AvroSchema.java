@@ -34,6 +34,13 @@ final class AvroSchema implements ParsedSchema {
         return normalizedText;
     }
 
+    /** The order of properties and aliases does not count. The lengths tell apart what else the normal form drops. */
+    @Override
+    public boolean isSameAs(ParsedSchema other) {
+        return normalizedText.equals(other.normalizedText())
+                && text.length() == other.text().length();
+    }
+
     @Override
     public String text(String format) {
         return format.equalsIgnoreCase("resolved") ? schema.toString() : text;
