@@ -5,6 +5,7 @@ import io.barnabas.net.text.Causes;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.security.cert.CertificateExpiredException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -27,9 +28,11 @@ public final class Failures {
             return "there is no such topic or partition; 'barnabas topic list' shows all";
         }
         if (cause instanceof SslAuthenticationException) {
-            Throwable reason = cause;
-            while (reason.getCause() != null) {
-                reason = reason.getCause();
+            Throwable reason = Causes.root(cause);
+            if (reason instanceof CertificateExpiredException) {
+                return "no TLS connection: the node's certificate has expired (" + reason.getMessage()
+                        + "). If 'barnabas quorum format --secure' made it, 'barnabas quorum renew-certificate' on the"
+                        + " node's machine makes another";
             }
             return "no TLS connection: " + reason.getMessage()
                     + "; ssl.truststore.location in the client's file has to name the cluster's certificate";

@@ -51,10 +51,11 @@ public record RaftTls(Path certificateChain, Path privateKey, Path trusted) {
     }
 
     private RenewedContext renewed(Maker maker) throws IOException {
-        return new RenewedContext(
-                List.of(certificateChain, privateKey, trusted),
-                () -> maker.make(PemIdentity.read(
-                        file(certificateChain).toPath(), file(privateKey).toPath(), Optional.empty())));
+        return new RenewedContext(List.of(certificateChain, privateKey, trusted), () -> {
+            PemIdentity own = PemIdentity.read(
+                    file(certificateChain).toPath(), file(privateKey).toPath(), Optional.empty());
+            return new RenewedContext.Loaded(maker.make(own), own.chain());
+        });
     }
 
     private static File file(Path path) throws IOException {

@@ -21,6 +21,15 @@ public final class Causes {
         return cause;
     }
 
+    /** Returns the last of a failure's chain of causes. */
+    public static Throwable root(Throwable failure) {
+        Throwable cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause;
+    }
+
     /** Returns the message of the failure beneath the wrappers, or its class where it has none. */
     public static String message(Throwable failure) {
         Throwable cause = of(failure);

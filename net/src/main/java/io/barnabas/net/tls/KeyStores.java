@@ -1,8 +1,8 @@
 package io.barnabas.net.tls;
 
+import io.barnabas.net.text.Causes;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
@@ -46,8 +45,8 @@ final class KeyStores {
                 .toList();
     }
 
-    /** @param loaded receives the listener's own chain, and the certificates of the trust store */
-    SslContext load(Consumer<List<X509Certificate>> loaded) throws IOException {
+    /** Returns the TLS context with the listener's own chain, and the certificates of the trust store. */
+    RenewedContext.Loaded load() throws IOException {
         String location = (String) settings.get(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG);
         if (location == null) {
             throw new IOException("ssl.keystore.location is missing, without which there is no certificate");
@@ -73,11 +72,9 @@ final class KeyStores {
                 builder.trustManager(trusted);
                 all.addAll(List.of(trusted));
             }
-            SslContext made = builder.build();
-            loaded.accept(List.copyOf(all));
-            return made;
+            return new RenewedContext.Loaded(builder.build(), List.copyOf(all));
         } catch (GeneralSecurityException | KafkaException e) {
-            throw new IOException("the files of ssl.* cannot be used: " + reason(e), e);
+            throw new IOException("the files of ssl.* cannot be used: " + Causes.message(Causes.root(e)), e);
         }
     }
 
@@ -119,14 +116,6 @@ final class KeyStores {
     private Optional<char[]> password(String key) {
         return Optional.ofNullable((Password) settings.get(key))
                 .map(password -> password.value().toCharArray());
-    }
-
-    private static String reason(Throwable error) {
-        Throwable deepest = error;
-        while (deepest.getCause() != null) {
-            deepest = deepest.getCause();
-        }
-        return deepest.getMessage() == null ? deepest.toString() : deepest.getMessage();
     }
 
     private static String keyAlias(KeyStore store) throws GeneralSecurityException, IOException {

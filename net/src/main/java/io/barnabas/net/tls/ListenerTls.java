@@ -23,7 +23,6 @@ public final class ListenerTls implements AutoCloseable {
     private final ClientAuth clientAuth;
     private final SslPrincipalMapper names;
     private final RenewedContext context;
-    private volatile List<X509Certificate> certificates = List.of();
 
     /**
      * Reads the certificates.
@@ -41,17 +40,13 @@ public final class ListenerTls implements AutoCloseable {
         };
         this.names = SslPrincipalMapper.fromRules(mappingRules);
         KeyStores stores = new KeyStores(settings, this.clientAuth);
-        this.context = new RenewedContext(stores.files(), source(stores));
-    }
-
-    private RenewedContext.Source source(KeyStores stores) {
-        return () -> stores.load(loaded -> certificates = loaded);
+        this.context = new RenewedContext(stores.files(), stores::load);
     }
 
     /** Uses other stores for new connections. Until their files can be used, the present certificates stay. */
     public void reconfigure(Map<String, String> settings) {
         KeyStores stores = new KeyStores(settings, clientAuth);
-        context.replace(stores.files(), source(stores));
+        context.replace(stores.files(), stores::load);
     }
 
     /** Returns the handler that encrypts one connection. */
@@ -61,8 +56,7 @@ public final class ListenerTls implements AutoCloseable {
 
     /** The certificates in use: the listener's own chain, and those of the trust store. */
     public List<X509Certificate> certificates() {
-        context.look();
-        return certificates;
+        return context.certificates();
     }
 
     /** Releases the TLS context; no new connection can begin. */

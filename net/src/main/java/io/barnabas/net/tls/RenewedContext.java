@@ -7,6 +7,9 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -14,38 +17,78 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A TLS context that is made from files, and made again when they change: later connections use the new certificates. When
- * the new files cannot be used, the old certificates stay in use.
+ * the new files cannot be used, or would replace a valid certificate by one that is not valid now, the old certificates stay
+ * in use.
  */
 public final class RenewedContext implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RenewedContext.class);
     private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(2);
 
+    private final InstantSource clock;
     private List<Path> files;
     private Source source;
     private String state;
-    private SslContext context;
+    private Loaded loaded;
+    /** When the certificate in the files becomes valid, if it was refused as too early. */
+    private Instant retryAt = Instant.MAX;
+
     private long lookedNs = System.nanoTime();
+
+    /**
+     * A TLS context with its certificates.
+     *
+     * @param certificates the one that the context shows to its peers, then any others
+     */
+    public record Loaded(SslContext context, List<X509Certificate> certificates) {
+
+        private Instant notBefore() {
+            return certificates.getFirst().getNotBefore().toInstant();
+        }
+
+        private Instant notAfter() {
+            return certificates.getFirst().getNotAfter().toInstant();
+        }
+
+        private boolean isValid(Instant now) {
+            return !now.isBefore(notBefore()) && !now.isAfter(notAfter());
+        }
+    }
 
     /** Makes a TLS context from the present content of the files. */
     @FunctionalInterface
     public interface Source {
-        /** @throws IOException when a file is missing or cannot be used */
-        SslContext make() throws IOException;
+        /**
+         * Reads the files.
+         *
+         * @throws IOException when a file is missing or cannot be used
+         */
+        Loaded make() throws IOException;
     }
 
     /** @throws IOException when the files cannot be used at the start */
     public RenewedContext(List<Path> files, Source source) throws IOException {
+        this(files, source, InstantSource.system());
+    }
+
+    RenewedContext(List<Path> files, Source source, InstantSource clock) throws IOException {
+        this.clock = clock;
         this.files = List.copyOf(files);
         this.source = source;
         this.state = seen();
-        this.context = source.make();
+        this.loaded = source.make();
     }
 
     /** Returns the handler that encrypts a new connection. */
     public synchronized SslHandler newHandler(Channel channel) {
         look();
-        return context.newHandler(channel.alloc());
+        return loaded.context().newHandler(channel.alloc());
+    }
+
+    /** Returns the certificates that a new connection would use. */
+    synchronized List<X509Certificate> certificates() {
+        look();
+        return loaded.certificates();
     }
 
     /** Makes the context from other files from now on. */
@@ -57,12 +100,12 @@ public final class RenewedContext implements AutoCloseable {
     }
 
     /** Makes the context again if the files have changed. */
-    synchronized void look() {
+    private void look() {
         long nowNs = System.nanoTime();
         if (nowNs - lookedNs > LOOK_NS) {
             lookedNs = nowNs;
             String found = seen();
-            if (!found.equals(state)) {
+            if (!found.equals(state) || clock.instant().isAfter(retryAt)) {
                 state = found;
                 renew();
             }
@@ -72,19 +115,34 @@ public final class RenewedContext implements AutoCloseable {
     /** Releases the context: no new connection can begin, open ones continue. */
     @Override
     public synchronized void close() {
-        ReferenceCountUtil.release(context);
+        ReferenceCountUtil.release(loaded.context());
     }
 
     private void renew() {
+        retryAt = Instant.MAX;
         try {
-            SslContext renewed = source.make();
-            ReferenceCountUtil.release(context);
-            context = renewed;
-            LOG.info("new connections use what is now in {}", files);
+            Loaded renewed = source.make();
+            Instant now = clock.instant();
+            if (renewed.isValid(now) || !loaded.isValid(now)) {
+                ReferenceCountUtil.release(loaded.context());
+                loaded = renewed;
+                LOG.info("new connections use what is now in {}", files);
+                return;
+            }
+            ReferenceCountUtil.release(renewed.context());
+            if (now.isBefore(renewed.notBefore())) {
+                retryAt = renewed.notBefore();
+                warn("the new certificate is not valid before " + retryAt + ", and is used from then on");
+            } else {
+                warn("the new certificate expired at " + renewed.notAfter());
+            }
         } catch (IOException | RuntimeException e) {
-            LOG.warn(
-                    "{} changed and cannot be used; the certificates from before stay in use: {}", files, e.toString());
+            warn(e.toString());
         }
+    }
+
+    private void warn(String cause) {
+        LOG.warn("{} changed and cannot be used; the certificates from before stay in use: {}", files, cause);
     }
 
     /** Returns the files' times and sizes, which tell whether a file has changed. */

@@ -1,0 +1,89 @@
+package io.barnabas.net.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.netty.handler.ssl.ClientAuth;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RenewedContextTest {
+
+    private static final Duration VALID = Duration.ofDays(1);
+    private static final Duration EXPIRED = Duration.ofMinutes(-30);
+
+    private final Authority authority = Authority.create("test");
+    private final AtomicInteger loads = new AtomicInteger();
+    private volatile Instant now = Instant.now();
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void anExpiredCertificateDoesNotReplaceAValidOne() throws IOException {
+        write("first", VALID);
+        try (RenewedContext context = open()) {
+            assertThat(afterWriting(context, "the expired", EXPIRED)).isEqualTo("CN=first");
+            assertThat(afterWriting(context, "next", VALID)).isEqualTo("CN=next");
+        }
+    }
+
+    @Test
+    void anExpiredCertificateServesAtTheStartAndReplacesAnExpiredOne() throws IOException {
+        write("first", EXPIRED);
+        try (RenewedContext context = open()) {
+            assertThat(subject(context)).isEqualTo("CN=first");
+            assertThat(afterWriting(context, "the second", EXPIRED)).isEqualTo("CN=the second");
+        }
+    }
+
+    @Test
+    void aCertificateThatComesEarlyIsUsedOnceItIsValid() throws IOException {
+        write("first", VALID);
+        try (RenewedContext context = open()) {
+            now = context.certificates().getFirst().getNotBefore().toInstant();
+            // The wait for the next look at the files makes the next certificate begin later than the first.
+            afterWriting(context, "unusable for a while", Duration.ofDays(-1));
+            assertThat(afterWriting(context, "the early", VALID)).isEqualTo("CN=first");
+
+            now = Instant.now();
+            await().atMost(Duration.ofMinutes(1)).until(() -> subject(context).equals("CN=the early"));
+        }
+    }
+
+    private RenewedContext open() throws IOException {
+        KeyStores stores = new KeyStores(
+                Map.of("ssl.keystore.location", directory.resolve("node.pem").toString()), ClientAuth.NONE);
+        return new RenewedContext(
+                stores.files(),
+                () -> {
+                    loads.incrementAndGet();
+                    return stores.load();
+                },
+                () -> now);
+    }
+
+    /** Replaces the file, and returns the subject in use once the file was read. */
+    private String afterWriting(RenewedContext context, String name, Duration life) throws IOException {
+        int before = loads.get();
+        write(name, life);
+        return await().atMost(Duration.ofMinutes(1)).until(() -> subject(context), subject -> loads.get() > before);
+    }
+
+    private void write(String name, Duration life) throws IOException {
+        Authority.Issued issued = authority.issue(name, List.of("127.0.0.1"), life);
+        Files.writeString(directory.resolve("node.pem"), issued.key() + issued.chain());
+    }
+
+    private static String subject(RenewedContext context) {
+        return context.certificates().getFirst().getSubjectX500Principal().getName();
+    }
+}
