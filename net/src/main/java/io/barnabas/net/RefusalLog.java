@@ -32,11 +32,13 @@ public final class RefusalLog {
 
     private boolean awaitsReport;
 
-    private record Source(String kind, String host) {}
+    private record Source(Object kind, String host) {}
 
     private static final class Minute {
         private final long sinceMs;
         private long more;
+        /** What the line with the count says about the refusals. */
+        private String summary = "";
 
         Minute(long sinceMs) {
             this.sinceMs = sinceMs;
@@ -60,8 +62,19 @@ public final class RefusalLog {
      * @param message the whole line, if it is the first of its kind
      */
     public void refused(String kind, SocketAddress remote, String message) {
+        refused(kind, kind, remote, message);
+    }
+
+    /**
+     * Logs or counts a refusal whose words vary.
+     *
+     * @param kind equal for refusals that are counted together; nothing that a client can vary at will
+     * @param summary the reason, for the line with the count, which has that of the latest refusal
+     * @param message the whole line, if it is the first of its kind
+     */
+    public void refused(Object kind, String summary, SocketAddress remote, String message) {
         String host = remote instanceof InetSocketAddress inet ? inet.getHostString() : String.valueOf(remote);
-        if (isNews(kind, host, nowMs())) {
+        if (isNews(kind, summary, host, nowMs())) {
             logger.atLevel(level).log(message);
         }
         reportLater();
@@ -76,7 +89,11 @@ public final class RefusalLog {
     }
 
     /** Whether a refusal is the first of its kind from that host within a minute; if not, it is counted. */
-    synchronized boolean isNews(String kind, String host, long nowMs) {
+    boolean isNews(String kind, String host, long nowMs) {
+        return isNews(kind, kind, host, nowMs);
+    }
+
+    synchronized boolean isNews(Object kind, String summary, String host, long nowMs) {
         Source source = new Source(kind, host);
         if (!minutes.containsKey(source) && minutes.size() >= MOST_SOURCES) {
             source = OTHERS;
@@ -87,6 +104,7 @@ public final class RefusalLog {
             return true;
         }
         minute.more++;
+        minute.summary = source.equals(OTHERS) ? OTHERS.kind().toString() : summary;
         return false;
     }
 
@@ -104,7 +122,7 @@ public final class RefusalLog {
             if (next.getValue().more > 0) {
                 lines.add("... and " + next.getValue().more + " more like it from "
                         + next.getKey().host() + " in the last minute: "
-                        + next.getKey().kind());
+                        + next.getValue().summary);
                 busy.add(next.getKey());
             }
         }

@@ -50,6 +50,15 @@ class RefusalLogTest {
     }
 
     @Test
+    void wordsThatVaryAreOneKindAndTheCountHasTheLatest() {
+        assertThat(log.isNews(KIND, "no rule for anna", HOST, 0)).isTrue();
+        assertThat(log.isNews(KIND, "no rule for bert", HOST, 0)).isFalse();
+        assertThat(log.isNews(KIND, "no rule for cleo", HOST, 0)).isFalse();
+        assertThat(log.report(RefusalLog.MINUTE_MS))
+                .containsExactly("... and 2 more like it from 10.0.0.7 in the last minute: no rule for cleo");
+    }
+
+    @Test
     void manyHostsShareOneCount() {
         int told = 0;
         for (int host = 0; host < 100_000; host++) {

@@ -10,4 +10,8 @@ final class ExplainedSaslException extends SaslException {
     ExplainedSaslException(String message) {
         super(message);
     }
+
+    ExplainedSaslException(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

@@ -4,6 +4,7 @@ import io.barnabas.net.text.Causes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class Kerberos {
 
     private final Subject keys = new Subject();
     private final String service;
+    private final Optional<String> defaultRealm;
     private final KerberosShortNamer names;
 
     /**
@@ -108,6 +110,7 @@ public final class Kerberos {
             realm = realm.or(() -> Optional.of(own.getRealm()));
         }
         service = settings.service();
+        defaultRealm = realm;
         names = KerberosShortNamer.fromUnparsedRules(realm.orElse(""), settings.rules());
         // A Java runtime without GSSAPI shows now, and not at the first login.
         begin(name -> {}).dispose();
@@ -158,6 +161,25 @@ public final class Kerberos {
         return server;
     }
 
+    /** Returns a failure of an exchange with its likely cause, where the JDK's words do not name it. */
+    Exception explained(Exception failure) {
+        Throwable root = Causes.root(failure);
+        if (root instanceof GeneralSecurityException) {
+            return new ExplainedSaslException(
+                    Causes.message(root) + ": the ticket was probably made with a key that the node does not have:"
+                            + " the keytab or the ticket is from before a change of the key, or the ticket is for another principal",
+                    failure);
+        }
+        // The JDK refuses a valid ticket of another service itself, without a failure of GSS-API beneath.
+        if (failure.getCause() == null) {
+            return new ExplainedSaslException(
+                    Causes.message(failure) + ": the ticket is probably for another service than '" + service
+                            + "'; see the client's sasl.kerberos.service.name",
+                    failure);
+        }
+        return failure;
+    }
+
     /** Names the user by the ticket's principal. An authorization id that the client asks for is ignored, as in Kafka. */
     private void authorize(Callback[] questions, Consumer<String> claimed) throws SaslException {
         for (Callback question : questions) {
@@ -166,8 +188,11 @@ public final class Kerberos {
                 try {
                     client.setAuthorizedID(names.shortName(KerberosName.parse(client.getAuthenticationID())));
                 } catch (IOException | IllegalArgumentException e) {
-                    throw new ExplainedSaslException(
-                            "sasl.kerberos.principal.to.local.rules give no user: " + Causes.message(e));
+                    throw new ExplainedSaslException("sasl.kerberos.principal.to.local.rules give no user ("
+                            + defaultRealm
+                                    .map(realm -> "the default realm is " + realm)
+                                    .orElse("krb5.conf names no default realm")
+                            + "): " + Causes.message(e));
                 }
                 client.setAuthorized(true);
             }

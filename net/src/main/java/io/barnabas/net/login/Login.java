@@ -178,10 +178,12 @@ public final class Login {
                         challenge == null && proving.bare());
             }
         } catch (SaslException | SaslAuthenticationException e) {
-            String what = proving.mechanism().equals(Mechanisms.GSSAPI)
-                    ? "the Kerberos ticket is not accepted; the node's log says why"
-                    : "user, password or token is wrong";
-            throw refused(what + " (" + proving.mechanism() + ")", e);
+            if (proving.mechanism().equals(Mechanisms.GSSAPI)) {
+                throw refused(
+                        "the Kerberos ticket is not accepted; the node's log says why (GSSAPI)",
+                        mechanisms.flatMap(Mechanisms::kerberos).orElseThrow().explained(e));
+            }
+            throw refused("user, password or token is wrong (" + proving.mechanism() + ")", e);
         }
     }
 

@@ -79,6 +79,10 @@ public final class Mechanisms {
         return settings.enabled();
     }
 
+    Optional<Kerberos> kerberos() {
+        return kerberos;
+    }
+
     Duration longestSession() {
         return settings.longestSession();
     }

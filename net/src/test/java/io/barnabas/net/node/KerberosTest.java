@@ -2,19 +2,32 @@ package io.barnabas.net.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.barnabas.net.kafka.testing.KafkaSocket;
+import io.barnabas.net.login.DelegationTokens;
 import io.barnabas.net.login.Kerberos;
+import io.barnabas.net.login.Login;
+import io.barnabas.net.login.LoginAudit;
+import io.barnabas.net.login.LoginFailedException;
+import io.barnabas.net.login.Mechanisms;
 import io.barnabas.net.testing.OwnPorts;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.security.auth.Subject;
 import javax.security.auth.login.LoginContext;
 import javax.security.sasl.Sasl;
@@ -32,6 +45,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kerby.kerberos.kerb.keytab.Keytab;
 import org.apache.kerby.kerberos.kerb.server.SimpleKdcServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,6 +54,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Kerberos logins at a real node, with tickets of a KDC (Apache Kerby) in this process. */
 @Timeout(120)
@@ -119,6 +134,64 @@ class KerberosTest {
             assertThatThrownBy(() -> userOf(strict, "ETL/worker", "kafka"))
                     .hasCauseInstanceOf(SaslAuthenticationException.class);
         }
+    }
+
+    @Test
+    void theLogHasEachCauseOnce() throws Exception {
+        Path keytab = directory.resolve("several.keytab");
+        String stale = "stale/" + host + "@" + REALM;
+        kdc.createPrincipal(stale);
+        Keytab keys = Keytab.loadKeytab(keytab("kafka").toFile());
+        kdc.exportPrincipal(stale, keytab("stale").toFile());
+        for (String service : List.of("other", "stale")) {
+            Keytab more = Keytab.loadKeytab(keytab(service).toFile());
+            more.getPrincipals().forEach(name -> keys.addKeytabEntries(more.getKeytabEntries(name)));
+        }
+        keys.store(keytab.toFile());
+        kdc.getKadmin().updateKeys(stale);
+        Mechanisms mechanisms = new Mechanisms(
+                new Mechanisms.Settings(List.of("GSSAPI"), Duration.ZERO, Duration.ZERO, Optional.empty()),
+                Map::of,
+                DelegationTokens.DISABLED,
+                Optional.of(new Kerberos(new Kerberos.Settings(keytab, "*", "kafka", List.of("RULE:[1:$1](bert)")))));
+        Logger audit = (Logger) LoggerFactory.getLogger("io.barnabas.audit");
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        audit.addAppender(log);
+        try {
+            for (String user : List.of("anna", "ETL/worker")) {
+                for (String service : List.of("kafka", "other", "stale")) {
+                    refuse(Login.by(mechanisms), user, service);
+                }
+            }
+        } finally {
+            audit.detachAppender(log);
+        }
+        assertThat(log.list.stream()
+                        .map(ILoggingEvent::getFormattedMessage)
+                        .filter(line -> line.contains("127.0.0.77")))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("No rules apply to anna", "the default realm is " + REALM),
+                        line -> assertThat(line).contains("other/" + host, "another service than 'kafka'"),
+                        line -> assertThat(line).contains("a key that the node does not have"));
+    }
+
+    /** Lets a login fail, and logs that for an address which no other test has used. */
+    private static void refuse(Login login, String user, String service) throws Exception {
+        login.choose("GSSAPI", false);
+        Subject tickets = ticketsOf(user);
+        SaslClient client = Subject.callAs(
+                tickets, () -> Sasl.createSaslClient(new String[] {"GSSAPI"}, null, service, host, Map.of(), null));
+        LoginFailedException failure = catchThrowableOfType(LoginFailedException.class, () -> {
+            byte[] challenge = new byte[0];
+            while (!login.isKnown()) {
+                byte[] received = challenge;
+                challenge = login.goOn(Subject.callAs(tickets, () -> client.evaluateChallenge(received)))
+                        .token();
+            }
+        });
+        LoginAudit.refused(login, new InetSocketAddress("127.0.0.77", 1), failure);
     }
 
     /** After SaslHandshake version 0 tokens have no request around them; one is empty, and the last has no answer. */
