@@ -18,7 +18,7 @@ import org.apache.kafka.common.config.ConfigResource;
 public record ConfigChange(Map<String, String> set, List<String> unset) {
 
     public void apply(ClusterClient cluster, Admin admin, ConfigTarget target) {
-        target.requireKnownNode(cluster, admin);
+        target.requireRunningNode(cluster, admin);
         if (!unset.isEmpty()) {
             refuseUnknown(cluster, admin, target.resource());
         }

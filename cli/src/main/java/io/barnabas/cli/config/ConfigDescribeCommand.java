@@ -45,7 +45,7 @@ final class ConfigDescribeCommand implements Runnable {
     @Override
     public void run() {
         try (Admin admin = cluster.admin()) {
-            target.requireKnownNode(cluster, admin);
+            target.requireRunningNode(cluster, admin);
             Config config = cluster.config(admin, target.resource());
             List<Map<String, Object>> rows = new ArrayList<>();
             config.entries().stream()

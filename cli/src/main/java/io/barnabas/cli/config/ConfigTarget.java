@@ -2,6 +2,7 @@ package io.barnabas.cli.config;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -53,21 +54,28 @@ public record ConfigTarget(ConfigResource resource) {
         return resource.type() == ConfigResource.Type.BROKER || resource.type() == ConfigResource.Type.BROKER_LOGGER;
     }
 
-    /** Refuses a node that the cluster does not have: Kafka's client would wait for it until its time is up. */
-    void requireKnownNode(ClusterClient cluster, Admin admin) {
+    /** Refuses a node that is unknown or down: Kafka's client would wait for it until its time is up. */
+    void requireRunningNode(ClusterClient cluster, Admin admin) {
         if (!isOfNodes() || resource.isDefault()) {
             return;
         }
-        List<Integer> known =
-                cluster
-                        .get(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
-                                .nodes())
-                        .stream()
-                        .map(Node::id)
-                        .sorted()
-                        .toList();
-        if (!known.contains(Integer.valueOf(resource.name()))) {
-            throw new CommandFailedException("there is no node " + resource.name() + "; the nodes are " + known);
+        int id = Integer.parseInt(resource.name());
+        Collection<Node> known =
+                cluster.get(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
+                        .nodes());
+        Node node = known.stream()
+                .filter(each -> each.id() == id)
+                .findFirst()
+                .orElseThrow(() -> new CommandFailedException("there is no node " + id + "; the nodes are "
+                        + known.stream().map(Node::id).sorted().toList()));
+        String need = "; only the node itself shows and changes " + this;
+        if (node.isFenced()) {
+            throw new CommandFailedException("node " + id + " is not running" + need);
+        }
+        // The cluster takes some seconds to notice that a node is down.
+        if (!cluster.unreachable(List.of(node)).isEmpty()) {
+            throw new CommandFailedException("node " + id + " is not running, or cannot be reached at " + node.host()
+                    + ":" + node.port() + need);
         }
     }
 

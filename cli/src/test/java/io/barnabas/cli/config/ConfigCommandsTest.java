@@ -1,0 +1,37 @@
+package io.barnabas.cli.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.barnabas.cli.Run;
+import io.barnabas.cli.testing.BarnabasExtension;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class ConfigCommandsTest {
+
+    @RegisterExtension
+    static final BarnabasExtension CLUSTER = BarnabasExtension.ofNodes(3);
+
+    @Test
+    void aNodeThatIsDownIsNamed() {
+        assertThat(config("describe node:3").exit()).isZero();
+        assertThat(config("describe node:4").err()).contains("there is no node 4; the nodes are [1, 2, 3]");
+
+        CLUSTER.kill(3);
+
+        assertThat(config("set node:3 max.connections=100").err()).contains("node 3 is not running");
+        assertThat(config("unset loggers:3 io.barnabas.log").err()).contains("node 3 is not running");
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(config("describe node:3").err()).contains("node 3 is not running;"));
+        assertThat(config("describe node:2").exit()).isZero();
+    }
+
+    private static Run config(String arguments) {
+        return Run.of(("config " + arguments + " --bootstrap-server " + CLUSTER.bootstrapServers()).split(" "));
+    }
+}
