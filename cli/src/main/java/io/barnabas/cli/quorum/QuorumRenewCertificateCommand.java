@@ -56,7 +56,11 @@ final class QuorumRenewCertificateCommand implements Runnable {
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailedException(Failures.line(e), e);
         }
-        spec.commandLine().getOut().println("The node has a new certificate; new connections use it");
+        spec.commandLine()
+                .getOut()
+                .println("The node has a new certificate in " + security.identity()
+                        + ". New connections use it, except at listeners with another ssl.keystore.location;"
+                        + " 'barnabas config describe node:ID' shows those");
         if (hasNewAuthority) {
             spec.commandLine()
                     .getOut()

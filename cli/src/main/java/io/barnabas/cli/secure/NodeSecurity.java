@@ -52,7 +52,8 @@ public final class NodeSecurity {
         return directory.resolve("ca.key");
     }
 
-    private Path identity() {
+    /** The node's own certificate and key. */
+    public Path identity() {
         return directory.resolve("node.pem");
     }
 

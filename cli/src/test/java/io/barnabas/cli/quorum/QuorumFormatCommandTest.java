@@ -120,6 +120,20 @@ class QuorumFormatCommandTest {
     }
 
     @Test
+    void aRenewalNamesTheFileThatItReplaces() throws Exception {
+        Files.writeString(config, SETTINGS);
+        assertThat(format("--secure").exit()).isZero();
+        Path identity = directory.resolve("tls/node.pem");
+        String before = Files.readString(identity);
+
+        Run renewal = Run.of("quorum", "renew-certificate", "--config", config.toString());
+
+        assertThat(renewal.out())
+                .contains(identity.toString(), "except at listeners with another ssl.keystore.location");
+        assertThat(Files.readString(identity)).isNotEqualTo(before);
+    }
+
+    @Test
     void aSecureNodeLetsOthersJoinByAToken() throws Exception {
         Files.writeString(
                 config, SETTINGS + "listeners=PLAINTEXT://0.0.0.0:9092\nadvertised.listeners=PLAINTEXT://one:9092\n");
