@@ -14,6 +14,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +25,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -142,6 +147,25 @@ class DynamicListenersTest {
     }
 
     @Test
+    void aLockOutIsUndoneOverHttp() throws Exception {
+        alter(OpType.SET, "max.connections.per.ip.overrides", "127.0.0.2:1");
+        alter(OpType.SET, "max.connections.per.ip", "0");
+        await().atMost(PATIENCE).until(() -> !isServedFrom("127.0.0.1"));
+
+        HttpRequest unset = HttpRequest.newBuilder(
+                        URI.create("https://127.0.0.1:" + http + "/api/v1/kafka/INCREMENTAL_ALTER_CONFIGS"))
+                .POST(HttpRequest.BodyPublishers.ofString("""
+                        {"resources":[{"resourceType":4,"resourceName":"1","configs":[
+                        {"name":"max.connections.per.ip","configOperation":1,"value":null}]}],"validateOnly":false}"""))
+                .build();
+        try (HttpClient client = HttpClient.newBuilder().sslContext(trusting()).build()) {
+            assertThat(client.send(unset, HttpResponse.BodyHandlers.ofString()).statusCode())
+                    .isEqualTo(200);
+        }
+        await().atMost(PATIENCE).until(() -> isServedFrom("127.0.0.1"));
+    }
+
+    @Test
     void connectionsAboveTheRateWaitAndAreServed() throws Exception {
         alter(OpType.SET, "max.connection.creation.rate", "5");
         await().atMost(PATIENCE).until(() -> {
@@ -181,12 +205,16 @@ class DynamicListenersTest {
         return "../" + name + ".pem";
     }
 
-    private static String subjectAt(int port) throws Exception {
+    private static SSLContext trusting() throws IOException {
         JdkSslContext client = (JdkSslContext) SslContextBuilder.forClient()
                 .sslProvider(SslProvider.JDK)
                 .trustManager(new ByteArrayInputStream(AUTHORITY.own().chain().getBytes(UTF_8)))
                 .build();
-        try (SSLSocket socket = (SSLSocket) client.context().getSocketFactory().createSocket("127.0.0.1", port)) {
+        return client.context();
+    }
+
+    private static String subjectAt(int port) throws Exception {
+        try (SSLSocket socket = (SSLSocket) trusting().getSocketFactory().createSocket("127.0.0.1", port)) {
             return socket.getSession().getPeerPrincipal().getName();
         }
     }
