@@ -58,7 +58,14 @@ record Target(ResourcePattern pattern) {
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElse(pattern.resourceType().toString());
-        return type + ":" + pattern.name() + (pattern.patternType() == PatternType.PREFIXED ? ALL : "");
+        String name = pattern.name() + (pattern.patternType() == PatternType.PREFIXED ? ALL : "");
+        return type + ":" + (pattern.resourceType() == ResourceType.USER ? user(name) : name);
+    }
+
+    /** Returns a principal without its type, unless {@link #parse} would take the rest for something else. */
+    private static String user(String principal) {
+        String user = Rules.user(principal);
+        return !user.isEmpty() && !user.equals(ALL) && Rules.principal(user).equals(principal) ? user : principal;
     }
 
     @Override
