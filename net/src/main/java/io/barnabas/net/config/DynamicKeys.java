@@ -107,6 +107,7 @@ public final class DynamicKeys {
         return new SettingTable(ALL.title(), "", known)
                 .flaw(changed, DynamicKeys::notDynamic)
                 .or(() -> TopicConfigs.tooLarge(TopicConfigs.MESSAGE_MAX_BYTES, changed, after.file()))
+                .or(() -> GroupConfigs.flawOfDefaults(changed, after.inForce()))
                 .or(() -> NodeKeys.lockout(after.inForce()))
                 .or(() -> TopicConfigs.flaw(Map.of(), after.inForce()));
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The settings of groups (KIP-848, KIP-932, KIP-1071), and those of {@code node.properties} for all groups that the node coordinates.
@@ -263,6 +264,16 @@ public final class GroupConfigs {
                 .or(() -> SESSIONS.stream()
                         .flatMap(session -> session.flaw(own, node).stream())
                         .findFirst());
+    }
+
+    /** Returns why a node's dynamic defaults for groups are outside the bounds for groups; empty when they are not. */
+    static Optional<String> flawOfDefaults(Map<String, String> changed, Map<String, String> node) {
+        return Stream.of(CONSUMER_ASSIGNMENT_INTERVAL_MS, STREAMS_ASSIGNMENT_INTERVAL_MS)
+                .flatMap(setting -> BOUNDS.stream()
+                        .filter(bound -> bound.own().nodeSettings().contains(setting))
+                        .map(bound -> new Bound(setting, bound.limit(), bound.isMax())))
+                .flatMap(bound -> bound.flaw(changed, node).stream())
+                .findFirst();
     }
 
     /** Adds the group's setting {@code x} that overrides the node's {@code group.x}. */

@@ -252,6 +252,8 @@ class ConfigHandlersTest {
         "BROKER, '', listener.name.a.ssl.keystore.location, other.pem, INVALID_REQUEST, files of one node",
         "BROKER, '', max.connections.per.ip, 0, INVALID_REQUEST, nobody could connect",
         "BROKER, '', max.connections.per.ip.overrides, somewhere, INVALID_REQUEST, host:number",
+        "BROKER, '', group.consumer.assignment.interval.ms, 15001, INVALID_REQUEST, at most 15000",
+        "BROKER, 1, group.streams.assignment.interval.ms, 15001, INVALID_REQUEST, group.streams.max.assignment",
         "BROKER, 9, max.connections, 5, INVALID_REQUEST, not registered",
         "BROKER, 1, max.connections, 5, INVALID_REQUEST, upgrade finish",
         "BROKER_LOGGER, 1, kafka.server, INFO, INVALID_CONFIG, does not exist",
