@@ -16,7 +16,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.io.Decoder;
 import org.apache.avro.io.DecoderFactory;
 
-/** The decoder of one payload into JSON: unions are unwrapped, logical types are texts, bytes are base64. */
+/** The decoder of one payload into JSON: unions are unwrapped unless that hides the branch, logical types are texts, bytes are base64. */
 final class PayloadDecoder {
     static final int MAX_DEPTH = 300;
     private static final int MAX_VALUES = 500_000;
@@ -63,7 +63,7 @@ final class PayloadDecoder {
                 case BYTES -> binary(type, take(path.depth() == 0 ? bytes.available() : in.readLong(), path), path);
                 case FIXED -> binary(type, take(type.getFixedSize(), path), path);
                 case ENUM -> NODES.textNode(counted(choice(type.getEnumSymbols(), "symbol", path), path));
-                case UNION -> value(choice(type.getTypes(), "branch", path), path.branch());
+                case UNION -> union(type, path);
                 case RECORD -> fields(type, path);
                 case ARRAY -> array(type, path);
                 case MAP -> map(type, path);
@@ -73,6 +73,14 @@ final class PayloadDecoder {
         } catch (IOException | IllegalArgumentException e) {
             throw new SchemaException(path + ": the bytes are no valid " + Excerpt.of(type), e);
         }
+    }
+
+    private JsonNode union(Schema type, Path path) throws IOException, SchemaException {
+        Schema branch = choice(type.getTypes(), "branch", path);
+        JsonNode value = value(branch, path.branch());
+        return !value.isNull() && (Unions.isAmbiguous(type) || Unions.isAmbiguous(type, value))
+                ? NODES.objectNode().set(counted(branch.getFullName(), path), value)
+                : value;
     }
 
     private JsonNode fields(Schema type, Path path) throws SchemaException {

@@ -27,7 +27,7 @@ import org.apache.avro.io.EncoderFactory;
 final class PayloadEncoder {
     private static final int MAX_STEPS = 2_000_000;
     private static final int MAX_BYTES = 32 << 20;
-    private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+    static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
     private final Output bytes = new Output();
     private final Encoder out = EncoderFactory.get().directBinaryEncoder(bytes, null);
@@ -208,6 +208,7 @@ final class PayloadEncoder {
 
     private boolean union(Schema type, JsonNode json, Path path) throws IOException, Mismatch, SchemaException {
         int start = bytes.size();
+        Mismatch named = null;
         Mismatch nearest = null;
         int candidates = 0;
         for (Attempt attempt : attempts(type, json)) {
@@ -219,13 +220,15 @@ final class PayloadEncoder {
             } catch (Mismatch e) {
                 bytes.truncate(start);
                 if (attempt.named()) {
-                    nearest = e;
-                    candidates = 1;
+                    named = e;
                 } else if (branch.getType() != Schema.Type.NULL) {
                     nearest = nearest == null || e.path.depth() > nearest.path.depth() ? e : nearest;
                     candidates++;
                 }
             }
+        }
+        if (named != null) {
+            throw named;
         }
         if (nearest != null && (candidates == 1 || nearest.path.depth() > path.depth() + 1)) {
             throw nearest;
@@ -233,7 +236,7 @@ final class PayloadEncoder {
         return false;
     }
 
-    /** The plain value comes first, since that is what the decoder returns: a map may have the key "string". */
+    /** What the decoder returns comes first: the named branch of an ambiguous union, else the plain value. */
     private List<Attempt> attempts(Schema union, JsonNode json) {
         List<Schema> branches = union.getTypes();
         steps += branches.size() / 8;
@@ -244,12 +247,16 @@ final class PayloadEncoder {
         }
         if (json.isObject() && json.size() == 1) {
             String name = json.fieldNames().next();
-            for (int i = 0; i < branches.size(); i++) {
-                if (name.equals(branches.get(i).getFullName())
-                        || name.equals(branches.get(i).getName())) {
-                    attempts.add(new Attempt(i, json.get(name), true));
-                }
-            }
+            List<Attempt> named = IntStream.range(0, branches.size())
+                    .filter(i -> name.equals(branches.get(i).getFullName())
+                            || name.equals(branches.get(i).getName()))
+                    .boxed()
+                    .sorted(Comparator.comparing(
+                            i -> !name.equals(branches.get(i).getFullName())))
+                    .map(i -> new Attempt(i, json.get(name), true))
+                    .toList();
+            boolean isWrapped = !inDefault && (Unions.isAmbiguous(union) || Unions.isAmbiguous(union, json.get(name)));
+            attempts.addAll(isWrapped ? 0 : attempts.size(), named);
         }
         return attempts;
     }

@@ -46,12 +46,18 @@ class AvroPayloadTest {
             'bytes'                                                 | 'AQI='               | 0102
             ['null','bytes']                                        | 'AQI='               | 02040102
             ['null','boolean']                                      | null                 | 00
-            ['float','double']                                      | 0.1234567891234      | 026211c137dd9abf3f
+            ['float','double']                                      | {'double':0.1234567891234} | 026211c137dd9abf3f
+            ['float','long']                                        | {'long':1}           | 0202
+            ['double','string']                                     | {'string':'NaN'}     | 02064e614e
+            ['double','string']                                     | 'N'                  | 02024e
+            [{'type':'map','values':'int'},'int','long']            | {'long':1}           | 0402
+            [{'type':'map','values':'int'},'int','long']            | {'map':{'long':1}}   | 0002086c6f6e670200
+            [{'type':'record','name':'a.A','fields':[]},{'type':'record','name':'A','fields':[]}] | {'A':{}} | 02
             ['string',{'type':'map','values':'string'}]             | {'string':'x'}       | 02020c737472696e67027800
             {'type':'array','items':'int'}                          | [1,-1]               | 04020100
             {'type':'enum','name':'E','symbols':['A','B']}          | 'B'                  | 02
             {'type':'int','logicalType':'date'}                     | '1969-12-31'         | 01
-            [{'type':'int','logicalType':'date'},'long']            | 1                    | 0202
+            [{'type':'int','logicalType':'date'},'long']            | {'long':1}           | 0202
             {'type':'int','logicalType':'time-millis'}              | '00:00:00.001'       | 02
             {'type':'int','logicalType':'time-millis'}              | -1                   | 01
             {'type':'long','logicalType':'timestamp-micros'}        | '1969-12-31T23:59:59.999999Z' | 01
