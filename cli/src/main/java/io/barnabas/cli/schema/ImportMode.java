@@ -22,7 +22,7 @@ final class ImportMode implements AutoCloseable {
 
     private final RegistryClient registry;
     private final PrintWriter err;
-    private final Thread atExit = new Thread(this::restore, "restore-modes");
+    private final Thread atExit = new Thread(this::interrupted, "restore-modes");
 
     /** The scopes that were changed, with the modes that they had of their own. */
     private final Map<String, Optional<String>> before = new LinkedHashMap<>();
@@ -46,6 +46,12 @@ final class ImportMode implements AutoCloseable {
                 before.put(scope, own);
             }
         }
+    }
+
+    private void interrupted() {
+        restore();
+        err.println("the import is not complete; run again, it copies the rest");
+        err.flush();
     }
 
     /** Returns whether all modes are as they were. */

@@ -5,6 +5,7 @@ import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
 import io.barnabas.cli.registry.VersionRef;
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Controls;
 import io.barnabas.cli.shared.Output;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "check",
         description =
-                "Say whether a subject would take a schema, and why not; exit code 1 when it would not. Changes nothing.",
+                "Say whether a schema is valid and compatible with a subject, and why not; exit code 1 when it is not. Changes nothing.",
         footer = {
             "",
             "Examples:",
@@ -56,9 +57,16 @@ final class SchemaCheckCommand implements Callable<Integer> {
         String versions = RegistryClient.subject(subject) + "/versions";
         Optional<VersionRef> only = version.of(subject);
         try (RegistryClient client = registry.open(cluster)) {
-            JsonNode answer = client.post(
-                    "/compatibility" + only.map(VersionRef::path).orElse(versions) + input.query() + "&verbose=true",
-                    input.request(client));
+            String path = "/compatibility" + only.map(VersionRef::path).orElse(versions) + input.query();
+            JsonNode request = input.request(client);
+            JsonNode answer = client.post(path + "&verbose=true", request);
+            UnknownSubject.note(client, subject, spec.commandLine().getErr());
+            String mode = SubjectSetting.MODE.inForce(client, subject);
+            if (!mode.equals("READWRITE")) {
+                spec.commandLine()
+                        .getErr()
+                        .println(Controls.shown(subject + " takes no new schema while its mode is " + mode));
+            }
             boolean isCompatible = answer.path("is_compatible").asBoolean();
             List<String> reasons =
                     answer.path("messages").valueStream().map(JsonNode::asText).toList();
@@ -74,6 +82,10 @@ final class SchemaCheckCommand implements Callable<Integer> {
             } else if (isCompatible && level.equals("NONE")) {
                 out.println("Valid; not compared, since the compatibility of " + subject + " is NONE");
             } else {
+                if (!isCompatible) {
+                    // Without verbose the registry refuses an invalid schema, instead of calling it incompatible.
+                    client.post(path, request);
+                }
                 out.println((isCompatible ? "Compatible" : "Not compatible") + " with "
                         + only.map(VersionRef::toString).orElse(subject) + " (" + level + ")");
                 reasons.forEach(reason -> out.println("  " + reason));

@@ -65,6 +65,7 @@ final class SchemaConfigCommand implements Runnable {
     @Override
     public void run() {
         try (RegistryClient client = registry.open(cluster)) {
+            UnknownSubject.note(client, subject, spec.commandLine().getErr());
             // A config cannot be changed while the mode is read-only.
             boolean locks = mode.map(SchemaConfigCommand::constant)
                     .filter(name -> name.startsWith("READONLY"))

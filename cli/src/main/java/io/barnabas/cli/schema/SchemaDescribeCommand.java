@@ -87,7 +87,7 @@ final class SchemaDescribeCommand implements Runnable {
             row.put("id", schema.path("id").asInt());
             row.put("type", RemoteSchemas.type(schema));
             row.put(
-                    "registered",
+                    "changed",
                     schema.has("ts")
                             ? Instant.ofEpochMilli(schema.get("ts").asLong()).toString()
                             : null);

@@ -85,9 +85,15 @@ class SchemaCommandsTest {
                 .get("id")
                 .asInt();
         assertThat(failed(order(NOTE), "schema check a/ü+-value -")).contains("Not compatible", "BACKWARD", "note");
+        assertThat(run(order(NOTE), "schema check a/u+-value -").err()).contains("did you mean a/ü+-value?");
+        assertThat(run("", "schema config a/u+-value").err()).contains("did you mean a/ü+-value?");
+        assertThat(failed("syntax = \"proto3\"; import \"x.proto\";", "schema check a/ü+-value -"))
+                .contains("Invalid schema", "--reference x.proto=SUBJECT")
+                .doesNotContain("Not compatible");
         assertThat(failed(order(NOTE), "schema register a/ü+-value -")).contains("incompatible");
         assertThat(done("schema config a/ü+-value --compatibility forward-transitive --mode readonly"))
                 .contains("FORWARD_TRANSITIVE  false", "READONLY");
+        assertThat(run(order(""), "schema check a/ü+-value -").err()).contains("while its mode is READONLY");
         done("schema config a/ü+-value --compatibility none --mode default");
         assertThat(done(order(NOTE), "schema check a/ü+-value -")).contains("not compared");
         int second = JSON.readTree(done(order(NOTE), "schema register a/ü+-value - --output json"))

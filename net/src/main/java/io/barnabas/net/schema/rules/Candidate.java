@@ -195,7 +195,8 @@ final class Candidate {
         if (mode.imports() != (wantedId != NONE)) {
             throw RegistryError.NOT_PERMITTED.because(
                     mode.imports()
-                            ? "Subject '" + subject + "' is in import mode, in which a schema needs an 'id'."
+                            ? "Subject '" + subject
+                                    + "' is in import mode, in which a schema needs an 'id'. 'barnabas schema config --mode default' ends an import that was broken off."
                             : "Subject '" + subject + "' is not in import mode, so the registry chooses the 'id'.");
         }
         for (Schema.Reference reference : schema.references()) {
@@ -212,9 +213,9 @@ final class Candidate {
         String name = subject.toString();
         if (name.length() > MAX_SUBJECT_CHARS
                 || name.chars().anyMatch(Character::isISOControl)
-                || Set.of("__GLOBAL", "__EMPTY").contains(subject.name())) {
+                || Set.of("__GLOBAL", "__EMPTY", ".", "..").contains(subject.name())) {
             throw RegistryError.INVALID_SUBJECT.because("A subject has up to " + MAX_SUBJECT_CHARS
-                    + " characters, no control characters, and is neither __GLOBAL nor __EMPTY.");
+                    + " characters, no control characters, and is none of __GLOBAL, __EMPTY, '.' and '..'.");
         }
     }
 

@@ -39,7 +39,7 @@ export function Schemas() {
         { name: 'Type', show: one => one.schemaType },
         { name: 'Latest version', right: true, show: one => one.version },
         { name: 'Id', right: true, show: one => one.id },
-        { name: 'Registered (UTC)', show: one => time(one.ts) }
+        { name: 'Changed (UTC)', show: one => time(one.ts) }
       ]} />`}</></div>
     <${Register} label="Register a schema" />
     <${Command} words=${['schema', 'list']} />`
@@ -66,7 +66,7 @@ export function Subject({ name, query }) {
         { name: 'Version', show: one => one === shown ? html`<b>${one.version}</b>` : html`<a href=${addressOf(name, { version: one.version })}>${one.version}</a>` },
         { name: 'Id', show: one => one.id },
         { name: 'Type', show: one => one.schemaType },
-        { name: 'Registered (UTC)', show: one => time(one.ts) },
+        { name: 'Changed (UTC)', show: one => time(one.ts) },
         { name: '', show: one => one.deleted && html`<span class="warn-text">soft-deleted</span>` }
       ]} /><${Command} words=${['schema', 'describe', name]} /></div>
       <${Version} schema=${shown} />

@@ -136,8 +136,9 @@ final class Documents {
             resource = address.isEmpty() ? resource.outer : null;
         }
         if (found == null) {
-            throw new SchemaException("The JSON Schema is invalid at " + from.location() + ": " + keyword + " "
-                    + Json.quote(ref) + " is neither in the schema nor among its references, and nothing is fetched");
+            throw new SchemaException(
+                    "The JSON Schema is invalid at " + from.location() + ": " + keyword + " " + Json.quote(ref)
+                            + " is neither in the schema nor among its references, and nothing is fetched. Register that schema, and name it as a reference (--reference NAME=SUBJECT)");
         }
         if (found.resource().enteredFrom == null
                 && !found.resource().equals(from.resource())

@@ -101,8 +101,9 @@ final class Linker {
         for (String path : DescriptorCompiler.imports(tree)) {
             FileDescriptor file = files.get(path);
             if (file == null) {
-                throw new SchemaException(
-                        "The import \"" + path + "\" is not built in, and the schema has no reference of this name");
+                throw new SchemaException("The import \"" + path
+                        + "\" is not built in, and the schema has no reference of this name. Register that file, and name it as a reference (--reference "
+                        + path + "=SUBJECT)");
             }
             imports.add(file);
         }
