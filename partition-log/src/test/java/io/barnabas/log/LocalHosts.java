@@ -126,7 +126,11 @@ final class LocalHosts implements AutoCloseable {
                 files.apply(id),
                 (failed, reason, remaining) -> failures.add(failed.getFileName() + ", left " + remaining),
                 new MemoryShare("unpacking records", 64 << 20),
-                haveRecoveryPoints));
+                new LogFeatures(
+                        haveRecoveryPoints,
+                        () -> haveRecoveryPoints,
+                        () -> haveRecoveryPoints,
+                        () -> haveRecoveryPoints)));
         running.put(id, host);
         return host;
     }

@@ -2,6 +2,7 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.FlushMode;
+import io.barnabas.log.LogFeatures;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.directory.LogDirectories;
@@ -34,8 +35,7 @@ import java.util.function.Function;
  * @param files the file system under the partitions' segments
  * @param listener is told of log directories that fail
  * @param unpacking memory for decompressing records, for all purposes
- * @param hasRecoveryPoints whether every release that may have run on these directories has kept the recovery points up to
- *     date
+ * @param features the formats that the cluster's feature level permits
  */
 public record PartitionHostConfig(
         int nodeId,
@@ -53,4 +53,4 @@ public record PartitionHostConfig(
         SegmentFiles files,
         LogDirectories.Listener listener,
         MemoryShare unpacking,
-        boolean hasRecoveryPoints) {}
+        LogFeatures features) {}

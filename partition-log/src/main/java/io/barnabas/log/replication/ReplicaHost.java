@@ -227,7 +227,7 @@ public final class ReplicaHost implements PartitionHost {
      */
     private Optional<byte[]> recoveryPoint(UUID id, Path log) throws IOException {
         Optional<byte[]> stored = directories.recoveryPoint(id);
-        if (config.hasRecoveryPoints() || stored.isEmpty() || !Files.isDirectory(log)) {
+        if (config.features().recoveryPoints() || stored.isEmpty() || !Files.isDirectory(log)) {
             return stored;
         }
         directories.storeRecoveryPoint(id, RecoveryPoint.NOTHING).join();

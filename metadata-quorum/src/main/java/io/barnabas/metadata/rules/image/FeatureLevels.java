@@ -10,7 +10,7 @@ public final class FeatureLevels {
     public static final String NAME = "barnabas.metadata.version";
 
     public static final int OLDEST = 1;
-    public static final int NEWEST = 5;
+    public static final int NEWEST = 6;
 
     private FeatureLevels() {}
 
@@ -37,7 +37,13 @@ public final class FeatureLevels {
          * The metadata has the log start offset of each tiered partition, so that missing objects are noticed, and a
          * recovered partition takes its records back from the bucket. Manifests list earlier log start offsets.
          */
-        TIERED_LOG_STATE(5, "detection of missing objects, and recovery of partitions from the bucket");
+        TIERED_LOG_STATE(5, "detection of missing objects, and recovery of partitions from the bucket"),
+        /** After a crash, acknowledged batches may be only in the journal, which earlier releases do not replay. */
+        JOURNAL(6, "one fsync for the small batches of all partitions on a disk"),
+        /** One frame between nodes carries the messages of many partitions. */
+        ROUND_FRAMES(6, "one frame between nodes for many partitions"),
+        /** A replica without batches may have no files, which earlier releases would take for lost ones. */
+        FILES_ON_FIRST_WRITE(6, "partitions that have no files until they are written");
 
         private final int level;
         private final String words;

@@ -355,7 +355,7 @@ public final class Node implements AutoCloseable {
                 SegmentFiles.direct(),
                 this::directoryFailed,
                 memory.unpacking(),
-                directories.metadata().featureLevel() >= FeatureLevels.Feature.RECOVERY_POINTS.level()));
+                directories.metadata().logFeatures()));
         stopSteps.add("the partitions", host::close);
         return host;
     }

@@ -1,6 +1,8 @@
 package io.barnabas.net.node.data;
 
+import io.barnabas.log.LogFeatures;
 import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import java.io.IOException;
 import java.io.Reader;
@@ -228,6 +230,19 @@ public final class DataDirectory implements AutoCloseable {
      */
     public int featureLevel() {
         return featureLevel;
+    }
+
+    /** The formats that replicas may use. They follow the level that this directory records, not the cluster's. */
+    public LogFeatures logFeatures() {
+        return new LogFeatures(
+                has(Feature.RECOVERY_POINTS),
+                () -> has(Feature.JOURNAL),
+                () -> has(Feature.ROUND_FRAMES),
+                () -> has(Feature.FILES_ON_FIRST_WRITE));
+    }
+
+    private boolean has(Feature feature) {
+        return featureLevel >= feature.level();
     }
 
     /** Records the feature level of the cluster, so that releases that cannot run at it do not open the directory. */
