@@ -4,7 +4,6 @@ import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.LedPartition;
 import io.barnabas.log.LogRemains;
-import io.barnabas.log.LostDataException;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.compact.CleanerStatus;
@@ -12,21 +11,13 @@ import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.LogDirectoryStatus;
-import io.barnabas.log.directory.PartitionProperties;
 import io.barnabas.log.directory.ReplicaMoveStatus;
 import io.barnabas.log.directory.ReplicaMoves;
-import io.barnabas.log.replication.rules.Effect;
 import io.barnabas.log.replication.rules.ReplicaId;
-import io.barnabas.log.replication.rules.ReplicaRules;
-import io.barnabas.log.replication.rules.ReplicaState;
-import io.barnabas.log.replication.rules.StoredState;
 import io.barnabas.log.rules.ReplicationThrottle;
-import io.barnabas.log.segment.DiskFault;
-import io.barnabas.log.segment.SegmentLogConfig;
 import io.barnabas.log.tier.TieredStorage;
 import io.barnabas.log.upkeep.ReplicaChores;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -78,6 +69,7 @@ public final class ReplicaHost implements PartitionHost {
     private final Map<UUID, CompletableFuture<Void>> turns = new ConcurrentHashMap<>();
 
     private final List<Consumer<PartitionReplica>> electedListeners = new CopyOnWriteArrayList<>();
+    private final ReplicaOpener opener;
     private final ReplicaMoves moves;
     private final ReplicaChores chores;
     private final ReplicaSurvey survey;
@@ -116,6 +108,7 @@ public final class ReplicaHost implements PartitionHost {
                         () -> dynamic.cleaner(),
                         unpacking,
                         config.retentionCheckMs()));
+        this.opener = new ReplicaOpener(config, () -> dynamic, environment, replicas, specs);
         this.survey = new ReplicaSurvey(environment);
         this.moves = new ReplicaMoves(directories, config.files(), () -> dynamic.moveBytesPerSecond(), new ForMoves());
         this.chores = new ReplicaChores(
@@ -152,92 +145,11 @@ public final class ReplicaHost implements PartitionHost {
     }
 
     private void openAll() {
-        directories.lost().forEach((id, reason) -> standIn(id, reason));
+        directories.lost().forEach(opener::standIn);
         CompletableFuture.allOf(directories.present().stream()
-                        .map(id -> CompletableFuture.runAsync(() -> openFromDisk(id), blocking))
+                        .map(id -> CompletableFuture.runAsync(() -> opener.openFromDisk(id), blocking))
                         .toArray(CompletableFuture[]::new))
                 .join();
-    }
-
-    /** Adds a replica that does not run, and says why. */
-    private void standIn(UUID id, String reason) {
-        LocalReplica replica = newReplica(id);
-        replicas.put(id, replica);
-        replica.fail(reason, null);
-    }
-
-    private LocalReplica newReplica(UUID id) {
-        PartitionSpec spec = specs.get(id);
-        PartitionProperties name = spec == null
-                ? directories.nameOf(id).orElse(new PartitionProperties(id.toString(), -1))
-                : new PartitionProperties(spec.topic(), spec.partition());
-        return new LocalReplica(id, name, spec == null ? config.defaults() : spec.config(), environment);
-    }
-
-    /** Runs a replica that is on the disks already. One that cannot run says why. */
-    private LocalReplica openFromDisk(UUID id) {
-        LocalReplica replica = newReplica(id);
-        try {
-            StoredReplicaCodec.Stored stored = StoredReplicaCodec.decode(
-                    directories.stored(id).orElseThrow(() -> new IOException("its Raft state is gone")));
-            if (incarnationOf(id) < 0) {
-                directories.identify(id, stored.incarnation());
-            }
-            ReplicaLog.Opened opened = openLog(id, replica);
-            ReplicaState state = ReplicaRules.restore(
-                    new ReplicaId(config.nodeId(), stored.incarnation()),
-                    stored.state(),
-                    opened.log().startOffset(),
-                    opened.log().endOffset(),
-                    opened.highWatermark(),
-                    1);
-            run(replica, new ReplicaDriver(replica, environment, opened.log(), state, List.of()));
-        } catch (IOException | RuntimeException e) {
-            replicas.put(id, replica);
-            replica.fail("cannot be opened: " + DiskFault.reasonOf(e), e);
-        }
-        return replica;
-    }
-
-    private ReplicaLog.Opened openLog(UUID id, LocalReplica replica) throws IOException {
-        Path root = directories.filesOf(id).orElseThrow(() -> new IOException("its files are gone"));
-        Path log = root.resolve(LocalReplica.LOG_DIRECTORY);
-        Optional<byte[]> recoveryPoint = recoveryPoint(id, log);
-        if (recoveryPoint.isEmpty() && !Files.isDirectory(log)) {
-            // Made by a release without recovery points: it may have held anything.
-            throw new LostDataException(log + " is gone");
-        }
-        return ReplicaLog.open(
-                new ReplicaLog.Setting(
-                        config.files(),
-                        log,
-                        RecoveryPoint.read(recoveryPoint, point -> directories.storeRecoveryPoint(id, point)),
-                        directories.index(id, root),
-                        config.flushMode(),
-                        () -> dynamic.producerIdleMs(),
-                        disk,
-                        environment.clockMs()),
-                SegmentLogConfig.of(replica.config(), environment.unpacking()),
-                new LogOwner(replica));
-    }
-
-    /**
-     * The recovery point of a log. A release that does not keep it up to date may have truncated the log since it was
-     * written.
-     */
-    private Optional<byte[]> recoveryPoint(UUID id, Path log) throws IOException {
-        Optional<byte[]> stored = directories.recoveryPoint(id);
-        if (config.features().recoveryPoints() || stored.isEmpty() || !Files.isDirectory(log)) {
-            return stored;
-        }
-        directories.storeRecoveryPoint(id, RecoveryPoint.NOTHING).join();
-        return Optional.of(RecoveryPoint.NOTHING);
-    }
-
-    private void run(LocalReplica replica, ReplicaDriver driver) {
-        replica.begin(driver);
-        replicas.put(replica.partitionId(), replica);
-        replica.inLine(ReplicaDriver::begin);
     }
 
     @Override
@@ -301,31 +213,7 @@ public final class ReplicaHost implements PartitionHost {
         boolean isLeft = present != null && isDiskWell && ReplicaSalvage.isDue(spec, self);
         return moves.cancel(id)
                 .thenCompose(settled -> isLeft ? stop(id) : erase(id))
-                .thenApplyAsync(gone -> isLeft ? salvage(spec, self) : create(spec, self), making);
-    }
-
-    /** Creates a replica from the files that its predecessor has left. */
-    private PartitionReplica salvage(PartitionSpec spec, ReplicaId self) {
-        UUID id = spec.partitionId();
-        try {
-            Path root = directories.salvage(id, new PartitionProperties(spec.topic(), spec.partition()));
-            StoredState state = ReplicaSalvage.run(
-                    config.files(),
-                    root.resolve(LocalReplica.LOG_DIRECTORY),
-                    recoveryPoint(id, root.resolve(LocalReplica.LOG_DIRECTORY)),
-                    spec);
-            directories.index(id, root).clear();
-            directories.renew(
-                    id,
-                    self.incarnation(),
-                    new LogDirectories.FirstState(
-                            StoredReplicaCodec.encode(self.incarnation(), state), RecoveryPoint.NOTHING));
-            LocalReplica replica = openFromDisk(id);
-            replica.configure(spec);
-            return replica;
-        } catch (IOException e) {
-            throw new CompletionException(e);
-        }
+                .thenApplyAsync(gone -> isLeft ? opener.salvage(spec, self) : opener.create(spec, self), making);
     }
 
     /** Whether the replica with this id is, or was, on this node's disks. */
@@ -340,44 +228,6 @@ public final class ReplicaHost implements PartitionHost {
     /** The incarnation of this node's replica of a partition; negative when it is not known. */
     private long incarnationOf(UUID id) {
         return directories.incarnationOf(id).orElse(-1);
-    }
-
-    private PartitionReplica create(PartitionSpec spec, ReplicaId self) {
-        UUID id = spec.partitionId();
-        LocalReplica replica = newReplica(id);
-        try {
-            Optional<ReplicaId> firstLeader = spec.firstLeader().isPresent()
-                    ? spec.replicaOn(spec.firstLeader().getAsInt())
-                    : Optional.empty();
-            ReplicaRules.Step created =
-                    ReplicaRules.create(self, spec.members(), firstLeader, LocalReplica.minInsyncReplicas(spec));
-            directories.prepare(
-                    id,
-                    new PartitionProperties(spec.topic(), spec.partition()),
-                    self.incarnation(),
-                    new LogDirectories.FirstState(
-                            StoredReplicaCodec.encode(
-                                    self.incarnation(), created.state().stored()),
-                            RecoveryPoint.NOTHING));
-            ReplicaLog.Opened opened = openLog(id, replica);
-            if (opened.log().endOffset() > 0) {
-                throw new IOException("a new replica finds records of another one");
-            }
-            run(
-                    replica,
-                    new ReplicaDriver(
-                            replica,
-                            environment,
-                            opened.log(),
-                            created.state(),
-                            created.effects().stream()
-                                    .filter(effect -> !(effect instanceof Effect.Store))
-                                    .toList()));
-            replica.configure(spec);
-            return replica;
-        } catch (IOException e) {
-            throw new CompletionException(e);
-        }
     }
 
     @Override
@@ -450,7 +300,7 @@ public final class ReplicaHost implements PartitionHost {
         public CompletableFuture<Void> stop(UUID id) {
             return resign(replicas.get(id))
                     .thenCompose(resigned -> ReplicaHost.this.stop(id))
-                    .thenRun(() -> replicas.put(id, newReplica(id)));
+                    .thenRun(() -> replicas.put(id, opener.newReplica(id)));
         }
 
         @Override
@@ -461,7 +311,7 @@ public final class ReplicaHost implements PartitionHost {
             }
             return CompletableFuture.runAsync(
                     () -> {
-                        LocalReplica replica = openFromDisk(id);
+                        LocalReplica replica = opener.openFromDisk(id);
                         Optional.ofNullable(specs.get(id)).ifPresent(replica::configure);
                     },
                     blocking);

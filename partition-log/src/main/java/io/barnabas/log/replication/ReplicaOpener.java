@@ -1,0 +1,198 @@
+package io.barnabas.log.replication;
+
+import io.barnabas.log.DynamicHostConfig;
+import io.barnabas.log.LostDataException;
+import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.PartitionSpec;
+import io.barnabas.log.directory.LogDirectories;
+import io.barnabas.log.directory.PartitionProperties;
+import io.barnabas.log.replication.rules.Effect;
+import io.barnabas.log.replication.rules.ReplicaId;
+import io.barnabas.log.replication.rules.ReplicaRules;
+import io.barnabas.log.replication.rules.ReplicaState;
+import io.barnabas.log.replication.rules.StoredState;
+import io.barnabas.log.segment.DiskFault;
+import io.barnabas.log.segment.SegmentLogConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/** Creates replicas and opens those that are on the disks, and adds them to the replicas of the node. */
+final class ReplicaOpener {
+
+    private final PartitionHostConfig config;
+    private final Supplier<DynamicHostConfig> dynamic;
+    private final ReplicaEnvironment environment;
+    private final LogDirectories directories;
+    private final Map<UUID, LocalReplica> replicas;
+    private final Map<UUID, PartitionSpec> specs;
+
+    /**
+     * @param replicas the replicas of the node, by partition
+     * @param specs the partitions as the metadata has last described them
+     */
+    ReplicaOpener(
+            PartitionHostConfig config,
+            Supplier<DynamicHostConfig> dynamic,
+            ReplicaEnvironment environment,
+            Map<UUID, LocalReplica> replicas,
+            Map<UUID, PartitionSpec> specs) {
+        this.config = config;
+        this.dynamic = dynamic;
+        this.environment = environment;
+        this.directories = environment.directories();
+        this.replicas = replicas;
+        this.specs = specs;
+    }
+
+    /** Adds a replica that does not run, and says why. */
+    void standIn(UUID id, String reason) {
+        LocalReplica replica = newReplica(id);
+        replicas.put(id, replica);
+        replica.fail(reason, null);
+    }
+
+    /** Returns a replica that does not run yet. */
+    LocalReplica newReplica(UUID id) {
+        PartitionSpec spec = specs.get(id);
+        PartitionProperties name = spec == null
+                ? directories.nameOf(id).orElse(new PartitionProperties(id.toString(), -1))
+                : new PartitionProperties(spec.topic(), spec.partition());
+        return new LocalReplica(id, name, spec == null ? config.defaults() : spec.config(), environment);
+    }
+
+    /** Runs a replica that is on the disks already. One that cannot run says why. */
+    LocalReplica openFromDisk(UUID id) {
+        LocalReplica replica = newReplica(id);
+        try {
+            StoredReplicaCodec.Stored stored = StoredReplicaCodec.decode(
+                    directories.stored(id).orElseThrow(() -> new IOException("its Raft state is gone")));
+            if (directories.incarnationOf(id).orElse(-1) < 0) {
+                directories.identify(id, stored.incarnation());
+            }
+            ReplicaLog.Opened opened = openLog(id, replica);
+            ReplicaState state = ReplicaRules.restore(
+                    new ReplicaId(config.nodeId(), stored.incarnation()),
+                    stored.state(),
+                    opened.log().startOffset(),
+                    opened.log().endOffset(),
+                    opened.highWatermark(),
+                    1);
+            run(replica, new ReplicaDriver(replica, environment, opened.log(), state, List.of()));
+        } catch (IOException | RuntimeException e) {
+            replicas.put(id, replica);
+            replica.fail("cannot be opened: " + DiskFault.reasonOf(e), e);
+        }
+        return replica;
+    }
+
+    private ReplicaLog.Opened openLog(UUID id, LocalReplica replica) throws IOException {
+        Path root = directories.filesOf(id).orElseThrow(() -> new IOException("its files are gone"));
+        Path log = root.resolve(LocalReplica.LOG_DIRECTORY);
+        Optional<byte[]> recoveryPoint = recoveryPoint(id, log);
+        if (recoveryPoint.isEmpty() && !Files.isDirectory(log)) {
+            // Made by a release without recovery points: it may have held anything.
+            throw new LostDataException(log + " is gone");
+        }
+        return ReplicaLog.open(
+                new ReplicaLog.Setting(
+                        config.files(),
+                        log,
+                        RecoveryPoint.read(recoveryPoint, point -> directories.storeRecoveryPoint(id, point)),
+                        directories.index(id, root),
+                        config.flushMode(),
+                        () -> dynamic.get().producerIdleMs(),
+                        environment.disk(),
+                        environment.clockMs()),
+                SegmentLogConfig.of(replica.config(), environment.unpacking()),
+                new LogOwner(replica));
+    }
+
+    /**
+     * The recovery point of a log. A release that does not keep it up to date may have truncated the log since it was
+     * written.
+     */
+    private Optional<byte[]> recoveryPoint(UUID id, Path log) throws IOException {
+        Optional<byte[]> stored = directories.recoveryPoint(id);
+        if (config.features().recoveryPoints() || stored.isEmpty() || !Files.isDirectory(log)) {
+            return stored;
+        }
+        directories.storeRecoveryPoint(id, RecoveryPoint.NOTHING).join();
+        return Optional.of(RecoveryPoint.NOTHING);
+    }
+
+    private void run(LocalReplica replica, ReplicaDriver driver) {
+        replica.begin(driver);
+        replicas.put(replica.partitionId(), replica);
+        replica.inLine(ReplicaDriver::begin);
+    }
+
+    /** Creates an empty replica and runs it. */
+    PartitionReplica create(PartitionSpec spec, ReplicaId self) {
+        UUID id = spec.partitionId();
+        LocalReplica replica = newReplica(id);
+        try {
+            Optional<ReplicaId> firstLeader = spec.firstLeader().isPresent()
+                    ? spec.replicaOn(spec.firstLeader().getAsInt())
+                    : Optional.empty();
+            ReplicaRules.Step created =
+                    ReplicaRules.create(self, spec.members(), firstLeader, LocalReplica.minInsyncReplicas(spec));
+            directories.prepare(
+                    id,
+                    new PartitionProperties(spec.topic(), spec.partition()),
+                    self.incarnation(),
+                    new LogDirectories.FirstState(
+                            StoredReplicaCodec.encode(
+                                    self.incarnation(), created.state().stored()),
+                            RecoveryPoint.NOTHING));
+            ReplicaLog.Opened opened = openLog(id, replica);
+            if (opened.log().endOffset() > 0) {
+                throw new IOException("a new replica finds records of another one");
+            }
+            run(
+                    replica,
+                    new ReplicaDriver(
+                            replica,
+                            environment,
+                            opened.log(),
+                            created.state(),
+                            created.effects().stream()
+                                    .filter(effect -> !(effect instanceof Effect.Store))
+                                    .toList()));
+            replica.configure(spec);
+            return replica;
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    /** Creates a replica from the files that its predecessor has left. */
+    PartitionReplica salvage(PartitionSpec spec, ReplicaId self) {
+        UUID id = spec.partitionId();
+        try {
+            Path root = directories.salvage(id, new PartitionProperties(spec.topic(), spec.partition()));
+            StoredState state = ReplicaSalvage.run(
+                    config.files(),
+                    root.resolve(LocalReplica.LOG_DIRECTORY),
+                    recoveryPoint(id, root.resolve(LocalReplica.LOG_DIRECTORY)),
+                    spec);
+            directories.index(id, root).clear();
+            directories.renew(
+                    id,
+                    self.incarnation(),
+                    new LogDirectories.FirstState(
+                            StoredReplicaCodec.encode(self.incarnation(), state), RecoveryPoint.NOTHING));
+            LocalReplica replica = openFromDisk(id);
+            replica.configure(spec);
+            return replica;
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+}
