@@ -7,6 +7,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
+import io.barnabas.log.metrics.LogMetrics;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -82,6 +83,9 @@ public interface PartitionHost extends AutoCloseable {
 
     /** Bytes in the log directories that are downloaded from the remote storage for consumers. */
     long cachedRemoteBytes();
+
+    /** The latencies and counters of all replicas. */
+    LogMetrics metrics();
 
     /** A partition as its leader sees it; empty unless this node leads it and serves clients. */
     Optional<LedPartition> led(UUID partitionId);

@@ -4,6 +4,7 @@ import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.directory.LogDirectories;
+import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.rules.ReplicationThrottle;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.tier.TieredStorage;
@@ -33,6 +34,7 @@ import java.util.function.LongSupplier;
  * @param isAwake whether this process has been running of late, so that it may still lead
  * @param elected is given each replica that begins to serve as leader
  * @param tier the threads and caches of tiered partitions
+ * @param metrics the latencies and counters of the node
  */
 record ReplicaEnvironment(
         int nodeId,
@@ -51,4 +53,5 @@ record ReplicaEnvironment(
         IntPredicate isAlive,
         BooleanSupplier isAwake,
         Consumer<LocalReplica> elected,
-        TieredStorage tier) {}
+        TieredStorage tier,
+        LogMetrics metrics) {}

@@ -13,6 +13,7 @@ import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
 import io.barnabas.log.directory.ReplicaMoves;
+import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.ReplicationThrottle;
 import io.barnabas.log.tier.TieredStorage;
@@ -107,7 +108,8 @@ public final class ReplicaHost implements PartitionHost {
                         directories::status,
                         () -> dynamic.cleaner(),
                         unpacking,
-                        config.retentionCheckMs()));
+                        config.retentionCheckMs()),
+                new LogMetrics());
         this.opener = new ReplicaOpener(config, () -> dynamic, environment, replicas, specs);
         this.survey = new ReplicaSurvey(environment);
         this.moves = new ReplicaMoves(directories, config.files(), () -> dynamic.moveBytesPerSecond(), new ForMoves());
@@ -352,6 +354,11 @@ public final class ReplicaHost implements PartitionHost {
     @Override
     public List<ReplicaMoveStatus> moves() {
         return moves.status();
+    }
+
+    @Override
+    public LogMetrics metrics() {
+        return environment.metrics();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
+import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.replication.PartitionHost;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.function.Consumer;
 /** Fake replicas by partition id, all led by this node. */
 public final class FakeHost implements PartitionHost {
 
+    private final LogMetrics metrics = new LogMetrics();
     private final int nodeId;
     private final Path directory;
     private final List<ReplicaMoveStatus> moves = new CopyOnWriteArrayList<>();
@@ -81,6 +83,11 @@ public final class FakeHost implements PartitionHost {
     @Override
     public List<ReplicaMoveStatus> moves() {
         return List.copyOf(moves);
+    }
+
+    @Override
+    public LogMetrics metrics() {
+        return metrics;
     }
 
     @Override
