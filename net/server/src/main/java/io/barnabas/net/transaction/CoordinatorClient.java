@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,11 +45,13 @@ public final class CoordinatorClient {
     }
 
     /**
-     * Sends a request; never fails. The result completes on a virtual thread of its own: work that follows, such as the
-     * append of waiting batches, must not hold up the thread of the group coordinator or of a connection.
+     * Sends a request.
+     *
+     * @param executor completes the result, which fails only when the executor has stopped. Work that follows, such as the
+     *     append of waiting batches, must not hold up the thread of the group coordinator
      */
-    public CompletableFuture<TransactionResponse> ask(TransactionRequest request) {
-        return send(request).thenApplyAsync(Function.identity(), Thread::startVirtualThread);
+    public CompletableFuture<TransactionResponse> ask(TransactionRequest request, Executor executor) {
+        return send(request).thenApplyAsync(Function.identity(), executor);
     }
 
     private CompletableFuture<TransactionResponse> send(TransactionRequest request) {

@@ -150,7 +150,7 @@ public final class ControlledCluster implements Broker {
 
     @Override
     public Transactions transactions() {
-        return groups::submit;
+        return (request, executor) -> groups.submit(request).thenApplyAsync(answer -> answer, executor);
     }
 
     @Override

@@ -27,8 +27,8 @@ class CoordinatorClientTest {
         int coordinator = quorum.image().coordinator("t").nodeId();
         CoordinatorClient client =
                 new CoordinatorClient(coordinator, quorum, new Coordinator(answer), new NoOtherNodes());
-        CompletableFuture<Thread> appends =
-                client.ask(new TransactionRequest.Describe("t")).thenApply(given -> Thread.currentThread());
+        CompletableFuture<Thread> appends = client.ask(new TransactionRequest.Describe("t"), Thread::startVirtualThread)
+                .thenApply(given -> Thread.currentThread());
         answer.complete(null);
         assertThat(appends).succeedsWithin(Duration.ofMinutes(3)).isNotEqualTo(Thread.currentThread());
     }

@@ -87,12 +87,14 @@ public final class TxnOffsetCommitHandler
     private CompletableFuture<Errors> commit(
             RequestContext context, TxnOffsetCommitRequestData request, List<CommittedOffset> offsets) {
         return broker.transactions()
-                .ask(new TransactionRequest.CommitOffsets(
-                        request.transactionalId(),
-                        new Producer(request.producerId(), request.producerEpoch()),
-                        request.groupId(),
-                        offsets,
-                        context.apiVersion() >= FIRST_VERSION_THAT_ADDS_GROUPS))
+                .ask(
+                        new TransactionRequest.CommitOffsets(
+                                request.transactionalId(),
+                                new Producer(request.producerId(), request.producerEpoch()),
+                                request.groupId(),
+                                offsets,
+                                context.apiVersion() >= FIRST_VERSION_THAT_ADDS_GROUPS),
+                        context.eventLoop())
                 .thenApply(response -> response instanceof TransactionResponse.Failed failed
                         ? ofTransaction(failed.error())
                         : Errors.NONE);

@@ -196,7 +196,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                                 new TransactionPartition(
                                         led.topic().id(), led.replica().partition()),
                                 request.transactionalId(),
-                                context.apiVersion() < FIRST_VERSION_THAT_ADDS_PARTITIONS))
+                                context.apiVersion() < FIRST_VERSION_THAT_ADDS_PARTITIONS,
+                                context.eventLoop()))
                         .orElse(ProducerContext.NONE);
                 CompletableFuture<AppendOutcome> append = copied.isEmpty()
                         ? led.replica()

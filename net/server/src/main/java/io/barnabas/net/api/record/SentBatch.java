@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.transaction.Producer;
 import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isAnnounced whether the client itself has added the partition to the transaction at the coordinator, as older
  *     clients do
+ * @param eventLoop the event loop of the producer's connection
  */
 record SentBatch(
         TransactionVerifier entrance,
@@ -22,7 +24,8 @@ record SentBatch(
         BatchHeader header,
         TransactionPartition partition,
         @Nullable String transactionalId,
-        boolean isAnnounced)
+        boolean isAnnounced,
+        Executor eventLoop)
         implements ProducerContext {
 
     @Override
@@ -33,7 +36,8 @@ record SentBatch(
                         transactionalId,
                         new Producer(header.producerId(), header.producerEpoch()),
                         partition,
-                        isAnnounced);
+                        isAnnounced,
+                        eventLoop);
     }
 
     @Override

@@ -148,7 +148,7 @@ public final class FakeBroker implements Broker, AutoCloseable {
     /** All transactions are coordinated here. */
     @Override
     public Transactions transactions() {
-        return groups::submit;
+        return (request, executor) -> groups.submit(request).thenApplyAsync(answer -> answer, executor);
     }
 
     @Override
