@@ -34,14 +34,14 @@ final class LeaderTerm {
     private final Map<ReplicaId, FollowerStream> streams = new HashMap<>();
     private final List<WantedTrim> trims = new ArrayList<>();
     /** The generation of members whose change may end; -1 when there is none. */
-    private long changeCanEnd = -1;
+    private volatile long changeCanEnd = -1;
 
-    /** The high watermark when {@link #view} last noted it, and the one that it had noted before. */
+    /** The high watermark when {@link #view} last noted it, and the one that it had noted before; guarded by this. */
     private long watermarkThen;
 
     private long watermarkBefore;
     private long watermarkThenNs;
-    private boolean serving;
+    private volatile boolean serving;
     private boolean watermarkUnsent;
 
     private @Nullable TransferLeadership handOver;
@@ -187,8 +187,11 @@ final class LeaderTerm {
         changeCanEnd = generation;
     }
 
-    /** The partition as this leader sees it. A follower that lacks what was committed a while ago does not keep up. */
-    LedPartition view(ReplicaState state, Map<ReplicaId, Long> synced, IntPredicate isAlive, long nowNs) {
+    /**
+     * The partition as this leader sees it. A follower that lacks what was committed a while ago does not keep up. May be
+     * called by any thread.
+     */
+    synchronized LedPartition view(ReplicaState state, Map<ReplicaId, Long> synced, IntPredicate isAlive, long nowNs) {
         if (nowNs - watermarkThenNs > A_WHILE_NS) {
             watermarkBefore = watermarkThen;
             watermarkThen = state.highWatermark();

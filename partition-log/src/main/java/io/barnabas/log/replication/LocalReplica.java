@@ -70,6 +70,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     private final ReplicaScrub scrub;
     private final LocalLog local;
     private final RemoteLog remote;
+    private final ChangedReplicas.Flag changed;
     private volatile LogConfig config;
     private volatile List<Integer> preference = List.of();
     private volatile @Nullable ReplicaDriver driver;
@@ -89,6 +90,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         this.intake = new AppendIntake(environment.intake(), environment.unpacking(), environment.clockMs());
         this.scrub = new ReplicaScrub(this, environment.files(), environment.clockMs());
         this.local = new LocalPart(this, environment);
+        this.changed = environment.changed().flag(partitionId);
         this.remote = new RemoteLog(local, environment.tier());
     }
 
@@ -139,9 +141,13 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     void show(Leadership now, boolean hasCaughtUp, boolean needsTicks) {
         caughtUp = hasCaughtUp;
         restless = needsTicks;
-        if (!now.equals(leadership)) {
+        boolean isNew = !now.equals(leadership);
+        if (isNew) {
             leadership = now;
             wakeAll();
+        }
+        if (isNew || now.local()) {
+            changed.set();
         }
     }
 
@@ -189,6 +195,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     // Called by the node.
 
     void configure(PartitionSpec spec) {
+        boolean neededRepair = config.tiering().needsRepair();
         config = spec.config();
         preference = spec.peers().stream().map(PartitionSpec.Peer::nodeId).toList();
         inLine(running -> {
@@ -196,6 +203,10 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
             running.happen(new Event.EpochKnown(spec.epoch()));
             running.happen(new Event.MembersChanged(spec.members()));
             running.happen(new Event.MinInsyncReplicasChanged(minInsyncReplicas(spec)));
+            if (neededRepair && leads()) {
+                // It was elected before, but begins to serve only now.
+                environment.elected().accept(this);
+            }
         });
     }
 
@@ -214,9 +225,9 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         return Optional.ofNullable(driver).map(running -> running.state().self());
     }
 
-    /** The partition as its leader sees it; empty when this replica does not lead. */
+    /** The partition as its leader sees it; empty when this replica does not lead. Does not wait for the task line. */
     Optional<LedPartition> led() {
-        return leads() ? ask(running -> running.led(System.nanoTime())).join().flatMap(led -> led) : Optional.empty();
+        return Optional.ofNullable(leads() ? driver : null).flatMap(running -> running.led(System.nanoTime()));
     }
 
     /** Stops the replica; completes when its files are closed. */
@@ -257,6 +268,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
                 reason,
                 cause);
         leadership = NO_LEADER;
+        changed.set();
         inLine(running -> running.stop(AppendRefusal.STORAGE_FAILED, this + " " + reason));
         wakeAll();
         environment.blocking().execute(() -> environment.directories().suspect(partitionId));

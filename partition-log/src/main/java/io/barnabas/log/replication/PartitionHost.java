@@ -87,8 +87,17 @@ public interface PartitionHost extends AutoCloseable {
     /** The latencies and counters of all replicas. */
     LogMetrics metrics();
 
-    /** A partition as its leader sees it; empty unless this node leads it and serves clients. */
+    /** A partition as its leader sees it; empty unless this node leads it and serves clients. Never blocks. */
     Optional<LedPartition> led(UUID partitionId);
+
+    /**
+     * Returns the partitions whose replica has failed, has seen another leader, or has handled an event as the leader since
+     * the last call. Idle partitions are not among them. For one caller only.
+     */
+    List<UUID> takeChanged();
+
+    /** Whether the replicas of this node hear the heartbeats of a node. A change of this is not in {@link #takeChanged}. */
+    boolean isAlive(int node);
 
     /**
      * Transfers leadership to a replica on another node, which must have nearly all of the log; completes when this node

@@ -63,7 +63,7 @@ final class ReplicaDriver {
     /** Written on the task line only, read by other threads too. */
     private volatile ReplicaState state;
 
-    private @Nullable LeaderTerm lead;
+    private volatile @Nullable LeaderTerm lead;
     private boolean storing;
     /** The answer to clients' batches since the replica has stopped; null while it runs. */
     private AppendOutcome.@Nullable Refused stopped;
@@ -486,11 +486,15 @@ final class ReplicaDriver {
         }
     }
 
-    /** The partition as this leader sees it; empty when this replica does not lead. */
+    /** The partition as this leader sees it; empty when this replica does not lead. May be called by any thread. */
     Optional<LedPartition> led(long nowNs) {
-        LeaderTerm term = servingTerm();
-        return term != null && state.role() instanceof Leading leading
-                ? Optional.of(term.view(state, leading.synced(), environment.isAlive(), nowNs))
+        LeaderTerm term = lead;
+        ReplicaState now = state;
+        return term != null
+                        && term.isServing()
+                        && term.epoch() == now.stored().currentEpoch()
+                        && now.role() instanceof Leading leading
+                ? Optional.of(term.view(now, leading.synced(), environment.isAlive(), nowNs))
                 : Optional.empty();
     }
 

@@ -33,6 +33,7 @@ import java.util.function.LongSupplier;
  * @param isAlive whether a node is heard
  * @param isAwake whether this process has been running of late, so that it may still lead
  * @param elected is given each replica that begins to serve as leader
+ * @param changed collects the replicas that the node has to check
  * @param tier the threads and caches of tiered partitions
  * @param metrics the latencies and counters of the node
  */
@@ -53,5 +54,6 @@ record ReplicaEnvironment(
         IntPredicate isAlive,
         BooleanSupplier isAwake,
         Consumer<LocalReplica> elected,
+        ChangedReplicas changed,
         TieredStorage tier,
         LogMetrics metrics) {}

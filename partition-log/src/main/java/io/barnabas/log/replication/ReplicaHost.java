@@ -100,6 +100,7 @@ public final class ReplicaHost implements PartitionHost {
                 neighbours::isAlive,
                 neighbours::isAwake,
                 this::elected,
+                new ChangedReplicas(),
                 new TieredStorage(
                         () -> dynamic.remote(),
                         () -> replicas.values().stream()
@@ -379,6 +380,16 @@ public final class ReplicaHost implements PartitionHost {
     @Override
     public Optional<LedPartition> led(UUID id) {
         return Optional.ofNullable(replicas.get(id)).flatMap(LocalReplica::led);
+    }
+
+    @Override
+    public List<UUID> takeChanged() {
+        return environment.changed().take();
+    }
+
+    @Override
+    public boolean isAlive(int node) {
+        return environment.isAlive().test(node);
     }
 
     @Override

@@ -21,7 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** Fake replicas by partition id, all led by this node. */
-public final class FakeHost implements PartitionHost {
+public class FakeHost implements PartitionHost {
 
     private final LogMetrics metrics = new LogMetrics();
     private final int nodeId;
@@ -122,6 +122,16 @@ public final class FakeHost implements PartitionHost {
     public Optional<LedPartition> led(UUID partitionId) {
         return replica(partitionId)
                 .map(replica -> new LedPartition(replica.leadership().epoch(), 0, false, Map.of()));
+    }
+
+    @Override
+    public List<UUID> takeChanged() {
+        return List.of();
+    }
+
+    @Override
+    public boolean isAlive(int node) {
+        return true;
     }
 
     @Override
