@@ -11,6 +11,11 @@ import java.util.List;
  */
 public interface LogSlice {
 
+    /** Returns a slice without batches and without a file. */
+    static LogSlice empty() {
+        return EmptySlice.INSTANCE;
+    }
+
     /** The segment file, shared: read by position only and never close it. */
     FileChannel channel();
 

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.IsolationLevel;
 
 /**
- * One replica of one partition. No method blocks on the disk or the network but {@link #offsetFor}, which may read
- * segment files; all may be called from any thread.
+ * One replica of one partition. No method waits for the disk or the network but {@link #read}; all may be called from any
+ * thread.
  */
 public interface PartitionReplica {
 
@@ -80,9 +80,23 @@ public interface PartitionReplica {
     /**
      * Reads whole batches from the one that holds {@code offset} on, below the {@link Offsets#limit limit} of the isolation
      * level. Returns at most {@code maxBytes} unless {@code atLeastOne}, in which case the first batch is returned even when
-     * it is larger.
+     * it is larger. May wait for the disk: an event loop has to use {@link #readAsync}.
      */
     ReadOutcome read(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation);
+
+    /**
+     * Reads as {@link #read} does, without waiting for the disk. The future is complete on return when the batches are among
+     * the newest of the log, or when there are none. Any other read runs on another thread, which also loads the batches into
+     * the page cache. The caller must release the records, so it must not cancel the future.
+     */
+    CompletableFuture<ReadOutcome> readAsync(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation);
+
+    /**
+     * Calls {@code listener} after each change of the log start offset, the high watermark, the last stable offset, the
+     * readable records, the leadership or the settings, and when the replica stops; until the registration is closed. The
+     * listener runs in the middle of replication: it must do no more than note the change.
+     */
+    Registration watch(Runnable listener);
 
     /** Whether a read at an offset would wait for a download, which this call begins. */
     default boolean isLoading(long offset) {
@@ -214,7 +228,7 @@ public interface PartitionReplica {
         }
     }
 
-    /** Ends a registration when closed; closing twice or after the call does nothing. */
+    /** Ends a registration when closed; closing one that has ended does nothing. */
     interface Registration extends AutoCloseable {
         @Override
         void close();

@@ -25,8 +25,8 @@ public sealed interface ReadOutcome {
     record OutOfRange(PartitionReplica.Offsets offsets) implements ReadOutcome {}
 
     /**
-     * The records are in the remote storage and not downloaded yet; {@link PartitionReplica#whenAbove} tells when to read
-     * again.
+     * The records are in the remote storage and not downloaded yet, or too many reads wait for the disk. {@link
+     * PartitionReplica#whenAbove} tells when to read again.
      *
      * @param reason what the read waits for
      */

@@ -145,6 +145,11 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
     }
 
     @Override
+    public void remoteChanged() {
+        replica.reads().changed();
+    }
+
+    @Override
     public Optional<Path> logDirectory() {
         return environment.directories().of(replica.partitionId()).map(LogDirectory::path);
     }

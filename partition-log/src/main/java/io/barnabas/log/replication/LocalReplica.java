@@ -4,7 +4,6 @@ import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.CommitStatus;
 import io.barnabas.log.LedPartition;
-import io.barnabas.log.LogSlice;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.ProducerContext;
@@ -63,10 +62,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     private final ReplicaEnvironment environment;
     private final AppendIntake intake;
     private final TaskLine line = new TaskLine(e -> fail("reached an invalid state: " + e, e));
-    /** Fetches that wait for the high watermark, and below those that wait for the last stable offset. */
-    private final FetchWaiters waiters = new FetchWaiters();
-
-    private final FetchWaiters stableWaiters = new FetchWaiters();
+    private final ReplicaReads reads;
     private final ReplicaScrub scrub;
     private final LocalLog local;
     private final RemoteLog remote;
@@ -88,6 +84,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         this.config = config;
         this.environment = environment;
         this.intake = new AppendIntake(environment.intake(), environment.unpacking(), environment.clockMs());
+        this.reads = new ReplicaReads(this, environment);
         this.scrub = new ReplicaScrub(this, environment.files(), environment.clockMs());
         this.local = new LocalPart(this, environment);
         this.changed = environment.changed().flag(partitionId);
@@ -132,6 +129,15 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         return remote;
     }
 
+    ReplicaReads reads() {
+        return reads;
+    }
+
+    /** Why the replica has stopped; empty unless it has failed. */
+    Optional<String> failure() {
+        return Optional.ofNullable(failure);
+    }
+
     TaskLine line() {
         return line;
     }
@@ -144,39 +150,25 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         boolean isNew = !now.equals(leadership);
         if (isNew) {
             leadership = now;
-            wakeAll();
+            reads.changed();
         }
         if (isNew || now.local()) {
             changed.set();
         }
     }
 
-    private void wakeAll() {
-        waiters.wakeAll();
-        stableWaiters.wakeAll();
-    }
-
     /** @param stable the last stable offset */
     void committed(long offset, long stable) {
         highWatermark = offset;
         stableOffset = stable;
-        waiters.advanced(readable(highWatermark));
-        stableWaiters.advanced(readable(stableOffset));
-    }
-
-    /**
-     * Limits an offset to the records in this replica's files: others may have a committed record on their disks before this
-     * one has.
-     */
-    private long readable(long limit) {
-        ReplicaLog open = servedLog();
-        return open == null ? limit : Math.min(limit, open.segments().logEndOffset());
+        reads.offsetsMoved();
     }
 
     /** Lowers the offsets shown to readers, as the log is being truncated. */
     void cut(long offset) {
         highWatermark = Math.min(highWatermark, offset);
         stableOffset = Math.min(stableOffset, offset);
+        reads.offsetsMoved();
     }
 
     long highWatermark() {
@@ -196,7 +188,10 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     void configure(PartitionSpec spec) {
         boolean neededRepair = config.tiering().needsRepair();
-        config = spec.config();
+        if (!spec.config().equals(config)) {
+            config = spec.config();
+            reads.changed();
+        }
         preference = spec.peers().stream().map(PartitionSpec.Peer::nodeId).toList();
         inLine(running -> {
             running.log().configure(SegmentLogConfig.of(spec.config(), environment.unpacking()));
@@ -239,7 +234,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
                 .thenAcceptAsync(
                         stopped -> {
                             closed = true;
-                            wakeAll();
+                            reads.changed();
                             stopped.ifPresent(running -> close(running.log()));
                         },
                         environment.blocking());
@@ -270,7 +265,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         leadership = NO_LEADER;
         changed.set();
         inLine(running -> running.stop(AppendRefusal.STORAGE_FAILED, this + " " + reason));
-        wakeAll();
+        reads.changed();
         environment.blocking().execute(() -> environment.directories().suspect(partitionId));
         if (RepairMark.isDue(cause)) {
             environment.blocking().execute(() -> markForRepair(reason));
@@ -514,61 +509,23 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     @Override
     public ReadOutcome read(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
-        ReplicaLog open = servedLog();
-        if (open == null) {
-            return unavailable();
-        }
-        Offsets offsets = offsets();
-        long limit = offsets.limit(isolation);
-        if (offset < offsets.logStartOffset() || offset > limit) {
-            return new ReadOutcome.OutOfRange(offsets);
-        } else if (offsets.isRemote(offset)) {
-            return remote.read(offset, maxBytes, atLeastOne, isolation);
-        }
-        try {
-            LogSlice slice = open.segments().slice(offset, limit, maxBytes, atLeastOne);
-            if (isolation != IsolationLevel.READ_COMMITTED) {
-                return new ReadOutcome.Records(slice, offsets);
-            }
-            ReadOutcome.Records committed = open.aborted().committed(slice, offset, offsets);
-            if (offset >= localOffsets().localStartOffset()) {
-                return committed;
-            }
-            // A trim that came meanwhile may have taken the aborted transactions of these records.
-            slice.release();
-            return read(offset, maxBytes, atLeastOne, isolation);
-        } catch (IllegalArgumentException e) {
-            Offsets now = offsets();
-            if (offset < now.localStartOffset()) {
-                // The log was trimmed after the offsets were read.
-                return now.isRemote(offset)
-                        ? remote.read(offset, maxBytes, atLeastOne, isolation)
-                        : new ReadOutcome.OutOfRange(now);
-            }
-            throw e;
-        } catch (IOException e) {
-            fail("cannot read at offset " + offset + ": " + e.getMessage(), e);
-            return unavailable();
-        }
+        return reads.read(offset, maxBytes, atLeastOne, isolation);
     }
 
-    private ReadOutcome unavailable() {
-        String reason = failure;
-        return new ReadOutcome.Unavailable(this + " " + (reason == null ? "is not open" : reason));
+    @Override
+    public CompletableFuture<ReadOutcome> readAsync(
+            long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
+        return reads.readAsync(offset, maxBytes, atLeastOne, isolation);
+    }
+
+    @Override
+    public Registration watch(Runnable listener) {
+        return reads.watch(listener);
     }
 
     @Override
     public Registration whenAbove(long offset, IsolationLevel isolation, Runnable wake) {
-        if (remote.isEnabled() && offsets().isRemote(offset)) {
-            return remote.whenLoaded(offset, wake);
-        }
-        boolean onlyStable = isolation == IsolationLevel.READ_COMMITTED;
-        Registration registration = (onlyStable ? stableWaiters : waiters).add(offset, wake);
-        if (servedLog() == null || readable(onlyStable ? stableOffset : highWatermark) > offset) {
-            registration.close();
-            wake.run();
-        }
-        return registration;
+        return reads.whenAbove(offset, isolation, wake);
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.util.function.LongSupplier;
  * @param unpacking memory for decompressing batches
  * @param intake threads for batches that take long to check
  * @param disk runs writes and syncs
+ * @param readers runs the reads of clients that may wait for the disk
  * @param blocking runs other tasks that may wait for the disk
  * @param clockMs wall clock in epoch milliseconds
  * @param network reaches the other nodes' replicas
@@ -45,6 +46,7 @@ record ReplicaEnvironment(
         DecompressionBudget unpacking,
         IntakeThreads intake,
         DiskThreads disk,
+        ReadThreads readers,
         Executor blocking,
         LongSupplier clockMs,
         ReplicaNetwork network,

@@ -91,6 +91,7 @@ public final class ReplicaHost implements PartitionHost {
                 unpacking,
                 IntakeThreads.start(),
                 disk,
+                new ReadThreads(),
                 blocking,
                 System::currentTimeMillis,
                 config.network(),

@@ -43,7 +43,7 @@ public final class AbortedTransactions implements Closeable {
 
     private boolean isNamed = true;
     private int count;
-    private long newestMarker = -1;
+    private volatile long newestMarker = -1;
 
     private AbortedTransactions(SegmentFiles files, Path directory) {
         this.files = files;
@@ -151,8 +151,8 @@ public final class AbortedTransactions implements Closeable {
         }
     }
 
-    /** Whether there is a marker at an offset or above. */
-    public synchronized boolean reachesTo(long offset) {
+    /** Whether there is a marker at an offset or above. Never waits for a thread that reads the file. */
+    public boolean reachesTo(long offset) {
         return newestMarker >= offset;
     }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One segment of a log: its file, its {@link Extent} and its index entries. Writers take turns; readers see the extent that
@@ -120,10 +121,11 @@ final class Segment {
         try {
             file.write(bytes.toArray(new ByteBuffer[0]), before.size());
             Extent after = before;
+            long writtenNs = System.nanoTime();
             for (Pending batch : batches) {
                 BatchHeader header = batch.header();
                 entries.add(after, header);
-                tail.add(header, after.size());
+                tail.add(header, after.size(), writtenNs);
                 after = plus(after, header);
             }
             extent = after;
@@ -320,29 +322,29 @@ final class Segment {
         if (offset >= Math.min(now.nextOffset(), upperOffset)) {
             return new FileSlice(file, now.size(), 0);
         }
+        TailPositions.Range known = tail.range(offset, Math.min(upperOffset, now.nextOffset()), maxBytes, atLeastOne);
+        if (known != null) {
+            return new FileSlice(file, known.position(), known.sizeInBytes());
+        }
         long start = positionOf(offset, now);
         long end = upperOffset >= now.nextOffset() ? now.size() : tail.positionOf(upperOffset);
         if (end < start || end - start > maxBytes) {
-            end = endOf(start, now, upperOffset, maxBytes, atLeastOne);
+            SliceEnd limits = new SliceEnd(start, upperOffset, maxBytes, atLeastOne);
+            Optional<IndexEntry> near = limits.search(index, baseOffset, offset, now);
+            long from = near.isPresent() && holds(near.get(), now) ? near.get().position() : start;
+            end = limits.walk(new HeaderCursor(file, from, now.size()));
         }
         return new FileSlice(file, start, (int) (end - start));
     }
 
-    private long endOf(long start, Extent now, long upperOffset, int maxBytes, boolean atLeastOne) throws IOException {
-        HeaderCursor cursor = new HeaderCursor(file, start, now.size());
-        long end = start;
-        for (BatchHeader header = cursor.next(); header != null; header = cursor.next()) {
-            boolean fits = header.nextOffset() <= upperOffset && cursor.nextPosition() - start <= maxBytes;
-            boolean first = end == start && atLeastOne && header.nextOffset() <= upperOffset;
-            if (!fits && !first) {
-                break;
-            }
-            end = cursor.nextPosition();
-            if (header.nextOffset() >= upperOffset) {
-                break;
-            }
-        }
-        return end;
+    /** See {@link SegmentLog#recentSlice}; retains the file for the slice. */
+    @Nullable
+    FileSlice recentSlice(long offset, long upperOffset, int maxBytes, boolean atLeastOne) {
+        TailPositions.Range known =
+                tail.range(offset, Math.min(upperOffset, extent.nextOffset()), maxBytes, atLeastOne);
+        return known != null && known.isRecent(System.nanoTime()) && file.retain()
+                ? new FileSlice(file, known.position(), known.sizeInBytes())
+                : null;
     }
 
     /** Visits the batches from the one that holds or follows {@code fromOffset}, as long as they begin below {@code toOffset}. */

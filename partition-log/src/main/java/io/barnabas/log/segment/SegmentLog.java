@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log of one partition, in segment files. Compaction leaves gaps of offsets within a segment, never between two: each
@@ -298,6 +299,14 @@ public final class SegmentLog implements Compactable, Closeable {
      */
     public LogSlice slice(long offset, long upperOffset, int maxBytes, boolean atLeastOne) throws IOException {
         return sliceOf(offset, upperOffset, maxBytes, atLeastOne);
+    }
+
+    /**
+     * Returns what {@link #slice} would, if the batches were written a moment ago: their positions are then known, and their
+     * bytes are in the page cache. Returns null otherwise. Reads neither the file nor the index.
+     */
+    public @Nullable LogSlice recentSlice(long offset, long upperOffset, int maxBytes, boolean atLeastOne) {
+        return segments.all().getLast().recentSlice(offset, upperOffset, maxBytes, atLeastOne);
     }
 
     /** Bytes from the batch that holds or follows an offset to the end of its segment. */

@@ -84,6 +84,9 @@ public interface LocalLog {
         }
     }
 
+    /** Notifies the replica's readers that the bounds of the remote part may have changed. */
+    void remoteChanged();
+
     /** The log directory that holds the replica. */
     Optional<Path> logDirectory();
 

@@ -128,6 +128,7 @@ final class ManifestWriter {
                     expected = found.map(ObjectStore.Versioned::version);
                     before = matched(found.isPresent() ? intact(found.get()) : Optional.empty());
                     current = before;
+                    local.remoteChanged();
                     // The manifest may have strayed into an empty store that stood in for the right one.
                     ObjectStore.requireMarker(stored.store());
                 }
@@ -145,6 +146,7 @@ final class ManifestWriter {
                     current = after;
                     written = after;
                     version = replaced;
+                    local.remoteChanged();
                     return after;
                 }
             }

@@ -408,6 +408,7 @@ public final class RemoteLog {
             StoredPartition.of(store, directory, local.partition())
                     .manifest()
                     .ifPresent(found -> known = new Known(directory, found.manifest()));
+            local.remoteChanged();
         } catch (IOException e) {
             LOG.debug("{}: the manifest cannot be read, so compaction waits", local.name(), e);
         } finally {

@@ -32,6 +32,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.IsolationLevel;
@@ -46,6 +48,9 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
     private final FileChannel file;
     private final List<Stored> batches = new ArrayList<>();
     private final List<Waiter> waiters = new ArrayList<>();
+    private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
+    private final AtomicInteger reads = new AtomicInteger();
+    private volatile Executor readThread = Runnable::run;
     private final List<Runnable> held = new ArrayList<>();
     private final AtomicInteger openSlices = new AtomicInteger();
     private volatile Leadership leadership;
@@ -150,11 +155,13 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
     /** Makes reads fail from now on. */
     public synchronized void breakReads(String reason) {
         unavailable = reason;
+        changed();
     }
 
     /** Cuts the log's head. */
     public synchronized void trim(long newStart) {
         logStartOffset = newStart;
+        changed();
     }
 
     @Override
@@ -164,6 +171,7 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
             return CompletableFuture.completedFuture(new TrimOutcome.OutOfRange(highWatermark));
         }
         logStartOffset = Math.max(logStartOffset, start);
+        changed();
         return CompletableFuture.completedFuture(new TrimOutcome.Trimmed(logStartOffset));
     }
 
@@ -176,6 +184,7 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
             waiters.clear();
         }
         due.forEach(waiter -> waiter.wake.run());
+        changed();
     }
 
     /** Slices given out and not released. */
@@ -185,7 +194,33 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
 
     /** Fetches that wait here. */
     public synchronized int waiting() {
-        return waiters.size();
+        return waiters.size() + watchers.size();
+    }
+
+    /** How often the replica was read. */
+    public int reads() {
+        return reads.get();
+    }
+
+    /** Runs {@link #readAsync} there from now on. */
+    public void readOn(Executor executor) {
+        readThread = executor;
+    }
+
+    private void changed() {
+        watchers.forEach(Runnable::run);
+    }
+
+    @Override
+    public Registration watch(Runnable listener) {
+        watchers.add(listener);
+        return () -> watchers.remove(listener);
+    }
+
+    @Override
+    public CompletableFuture<ReadOutcome> readAsync(
+            long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
+        return CompletableFuture.supplyAsync(() -> read(offset, maxBytes, atLeastOne, isolation), readThread);
     }
 
     @Override
@@ -312,10 +347,12 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
             waiters.removeAll(due);
         }
         due.forEach(waiter -> waiter.wake.run());
+        changed();
     }
 
     @Override
     public synchronized ReadOutcome read(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
+        reads.incrementAndGet();
         if (unavailable != null) {
             return new ReadOutcome.Unavailable(unavailable);
         }
