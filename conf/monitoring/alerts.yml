@@ -96,6 +96,41 @@ groups:
         annotations:
           summary: "Group {{ $labels.consumergroup }} is {{ $value }} records behind, and more each minute"
           description: "'barnabas group lag {{ $labels.consumergroup }}' says why."
+      - alert: ProduceIsSlow
+        expr: histogram_quantile(0.99, sum by (instance, le) (rate(barnabas_request_duration_seconds_bucket{request="Produce"}[5m]))) > 0.5
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The p99 of produce requests on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
+          description: Compare the latencies of fsync and replication. If both are low, the node is short of CPU.
+      - alert: CommitsAreSlow
+        expr: histogram_quantile(0.99, sum by (instance, request, le) (rate(barnabas_request_duration_seconds_bucket{request=~"OffsetCommit|TxnOffsetCommit|EndTxn"}[5m]))) > 1
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The p99 of {{ $labels.request }} requests on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
+          description: Offsets and transactions are committed by the metadata quorum. Check the disks and the network of its voters.
+      - alert: ReplicationIsSlow
+        expr: histogram_quantile(0.99, sum by (instance, le) (rate(barnabas_replication_duration_seconds_bucket[5m]))) > 0.5
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The p99 from append to commit on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
+          description: The followers of its partitions have slow disks or a slow network.
+      - alert: FsyncIsSlow
+        expr: histogram_quantile(0.99, sum by (instance, file, le) (rate(barnabas_fsync_duration_seconds_bucket[5m]))) > 0.25
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The p99 of {{ $labels.file }} syncs on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
+          description: A disk of the node is overloaded or failing.
+      - alert: JournalIsBypassed
+        expr: rate(barnabas_journal_bypassed_writes_total[5m]) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Writes on {{ $labels.instance }} bypass a {{ $labels.cause }} journal"
+          description: They are still durable, but each needs its own fsync. A journal fills up when checkpoints are slow; the node's log says why one has failed.
       - alert: RemoteStorageIsInTrouble
         expr: sum by (cause) (barnabas_storage_troubled_partitions{cause!~"paused|abandoned_segments"}) > 0
         for: 5m

@@ -81,6 +81,13 @@ public final class LatencyHistogram {
             return new Snapshot(added, totalNanos - earlier.totalNanos);
         }
 
+        /** Returns the durations of both snapshots together. */
+        public Snapshot plus(Snapshot other) {
+            long[] both = new long[counts.length];
+            Arrays.setAll(both, bucket -> counts[bucket] + other.counts[bucket]);
+            return new Snapshot(both, totalNanos + other.totalNanos);
+        }
+
         /** Estimates a quantile from 0 to 1 by interpolating within its bucket. Returns 0 if nothing was recorded. */
         public double quantileNanos(double quantile) {
             double rank = quantile * count();

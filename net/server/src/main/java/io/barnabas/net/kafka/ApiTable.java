@@ -14,6 +14,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public final class ApiTable {
 
     private final Map<ApiKeys, Api<?, ?>> apis = new EnumMap<>(ApiKeys.class);
+    private final RequestLatencies latencies = new RequestLatencies();
 
     /** Creates a table of these APIs. */
     public ApiTable(List<Api<?, ?>> served) {
@@ -23,6 +24,11 @@ public final class ApiTable {
     /** Returns the API of that key, if it is served. */
     public Optional<Api<?, ?>> find(short key) {
         return ApiKeys.hasId(key) ? Optional.ofNullable(apis.get(ApiKeys.forId(key))) : Optional.empty();
+    }
+
+    /** Returns the latencies of the requests that listeners have served with this table. */
+    public RequestLatencies latencies() {
+        return latencies;
     }
 
     /** Returns all APIs served. */

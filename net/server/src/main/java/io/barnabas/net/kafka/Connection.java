@@ -63,6 +63,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final FrameMemory memory;
     private final FrameReader frames;
     private final RequestDecoder decoder;
+    private final RequestLatencies latencies;
     private final ResponseOrderer<Outgoing> orderer = new ResponseOrderer<>();
     /** The responses that handlers have not completed yet. */
     private final Set<CompletableFuture<?>> waiting = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -86,7 +87,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean ended;
 
     /** A response that is not encoded yet. */
-    private record Outgoing(Request request, ApiMessage body) {}
+    private record Outgoing(Request request, long arrivedNs, ApiMessage body) {}
 
     /**
      * Creates the state of a connection.
@@ -109,6 +110,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         this.memory = memory;
         this.frames = frames;
         this.decoder = new RequestDecoder(apis, memory.forOneRequest());
+        this.latencies = apis.latencies();
         this.throttle = new Throttle(config.security().quotas(), login);
         this.turns = new Turns(longWork, throttle::answered);
     }
@@ -126,6 +128,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             frame.memory().giveBack();
             return;
         }
+        long arrivedNs = System.nanoTime();
         Request request;
         try {
             request = login.takesBareTokens() ? decoder.token(frame) : decoder.decode(frame);
@@ -138,10 +141,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         ResponseOrderer.Slot<Outgoing> slot = orderer.arrived();
         pendingBytes += request.sizeInBytes();
         regulate(channel);
-        dispatch(channel, request, slot);
+        dispatch(channel, request, arrivedNs, slot);
     }
 
-    private void dispatch(ChannelHandlerContext channel, Request request, ResponseOrderer.Slot<Outgoing> slot) {
+    private void dispatch(
+            ChannelHandlerContext channel, Request request, long arrivedNs, ResponseOrderer.Slot<Outgoing> slot) {
         if (request.message() instanceof ApiVersionsRequestData hello
                 && hello.clientSoftwareName().length()
                                 + hello.clientSoftwareVersion().length()
@@ -182,7 +186,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         if (answer == null) {
             request.memory().giveBack();
-            answered(channel, slot, request, null);
+            answered(channel, slot, request, arrivedNs, null);
             return;
         }
         CompletableFuture<? extends ApiMessage> future = answer.toCompletableFuture();
@@ -192,7 +196,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             onEventLoop(channel, body, () -> {
                 waiting.remove(future);
                 if (error == null) {
-                    answered(channel, slot, request, body);
+                    answered(channel, slot, request, arrivedNs, body);
                 } else {
                     fail(channel, request, error);
                 }
@@ -229,6 +233,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return answer;
         } finally {
             throttle.worked(sinceNs);
+            latencies.of(key).local().recordSince(sinceNs);
         }
     }
 
@@ -236,6 +241,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             ChannelHandlerContext channel,
             ResponseOrderer.Slot<Outgoing> slot,
             Request request,
+            long arrivedNs,
             @Nullable ApiMessage body) {
         if (ended) {
             if (body != null) {
@@ -251,9 +257,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (login.isKnown()) {
             frames.limit(largestFrame);
         }
-        List<Outgoing> leaving = orderer.ready(slot, body == null ? null : new Outgoing(request, body));
+        if (body == null) {
+            recordLatency(request, arrivedNs);
+        }
+        List<Outgoing> leaving = orderer.ready(slot, body == null ? null : new Outgoing(request, arrivedNs, body));
         for (Outgoing outgoing : leaving) {
             write(channel, outgoing);
+            recordLatency(outgoing.request(), outgoing.arrivedNs());
         }
         if (login.isRefused()) {
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(done -> end(channel));
@@ -261,6 +271,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
             channel.flush();
         }
         regulate(channel);
+    }
+
+    private void recordLatency(Request request, long arrivedNs) {
+        latencies.of(request.api().key()).total().recordSince(arrivedNs);
     }
 
     private void silence(ChannelHandlerContext channel, int silentMs) {

@@ -170,6 +170,11 @@ public final class KafkaListener implements AutoCloseable {
         return connections.size();
     }
 
+    /** Returns the latencies of requests, which all listeners with the same APIs share. */
+    public RequestLatencies latencies() {
+        return apis.latencies();
+    }
+
     /** Stops accepting and closes every connection. */
     @Override
     public void close() {

@@ -13,6 +13,7 @@ import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.health.LocalDisks;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.ClusterView;
+import io.barnabas.net.kafka.RequestLatencies;
 import io.barnabas.net.kafka.TopicTraffic;
 import io.barnabas.net.tls.Certificates;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -46,23 +47,30 @@ public final class NodeMetrics implements MultiCollector {
     private final Broker broker;
     private final GroupPositions groups;
     private final HealthMetrics health;
+    private final LatencyMetrics latencies;
     private final boolean byPartition;
 
     private final Map<String, IntSupplier> connections;
     private final Certificates certificates;
 
     /**
+     * @param requests the latencies of the clients' requests
      * @param connections the number of connected clients, by listener
      * @param certificates the certificates of the node
      * @param byPartition whether each partition has series of its own
      */
     public NodeMetrics(
-            Broker broker, Map<String, IntSupplier> connections, Certificates certificates, boolean byPartition) {
+            Broker broker,
+            RequestLatencies requests,
+            Map<String, IntSupplier> connections,
+            Certificates certificates,
+            boolean byPartition) {
         this.certificates = certificates;
         this.connections = connections;
         this.broker = broker;
         this.groups = new GroupPositions(broker);
         this.health = new HealthMetrics(broker);
+        this.latencies = new LatencyMetrics(requests, broker.partitions().metrics());
         this.byPartition = byPartition;
     }
 
@@ -91,6 +99,7 @@ public final class NodeMetrics implements MultiCollector {
                 .forEach((name, end) -> ends.add(end, name));
         all.add(ends.gauge());
         traffic(view.image(), all);
+        all.addAll(latencies.collect(System.nanoTime()));
         groups(all);
         return new MetricSnapshots(all);
     }

@@ -570,7 +570,12 @@ public final class Node implements AutoCloseable {
         return Router.of(
                 broker,
                 readiness::obstacle,
-                new NodeMetrics(broker, connections, certificates, config.http().byPartition()),
+                new NodeMetrics(
+                        broker,
+                        listeners.getFirst().latencies(),
+                        connections,
+                        certificates,
+                        config.http().byPartition()),
                 access,
                 unpacking,
                 schemas,

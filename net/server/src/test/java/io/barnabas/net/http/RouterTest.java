@@ -101,7 +101,8 @@ class RouterTest {
         Authority.Issued own = Authority.create("cluster").own();
         Certificates certificates = new Certificates();
         certificates.add(Certificates.in(Files.writeString(directory.resolve("ca.pem"), own.key() + own.chain())));
-        NodeMetrics metrics = new NodeMetrics(broker, Map.of("PLAINTEXT", served::connections), certificates, true);
+        NodeMetrics metrics = new NodeMetrics(
+                broker, served.latencies(), Map.of("PLAINTEXT", served::connections), certificates, true);
         HttpListener bound = HttpListener.bind("127.0.0.1", 0, Optional.empty(), () -> "the node starts");
         bound.open(Router.of(
                 broker,
@@ -285,6 +286,10 @@ class RouterTest {
                             "kafka_consumergroup_lag{consumergroup=\"billing\",partition=\"0\",topic=\"orders\"} 60.0")
                     .contains("kafka_server_brokertopicmetrics_messagesin_total{topic=\"orders\"} 200.0")
                     .contains("kafka_topic_partition_current_offset{partition=\"1\",topic=\"orders\"} 100.0")
+                    .contains("barnabas_request_duration_seconds_count{request=\"Produce\"} 200\n")
+                    .contains("kafka_network_requestmetrics_requests_total{request=\"OffsetCommit\"} 1.0")
+                    .doesNotContain("totaltimems{quantile=\"0.99\",request=\"Produce\"} 0.0\n")
+                    .doesNotContain("localtimems{quantile=\"0.99\",request=\"Produce\"} 0.0\n")
                     .contains("jvm_memory_used_bytes");
             Set<String> names = names(text);
             for (String file : List.of("dashboard.json", "alerts.yml")) {

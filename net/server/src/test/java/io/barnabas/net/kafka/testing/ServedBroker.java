@@ -7,6 +7,7 @@ import io.barnabas.net.kafka.KafkaEventLoops;
 import io.barnabas.net.kafka.KafkaListener;
 import io.barnabas.net.kafka.KafkaListenerConfig;
 import io.barnabas.net.kafka.ListenerSecurity;
+import io.barnabas.net.kafka.RequestLatencies;
 import io.barnabas.net.node.KafkaApis;
 import io.barnabas.net.tls.ListenerTls;
 import java.io.IOException;
@@ -70,6 +71,11 @@ public final class ServedBroker implements AutoCloseable {
     /** Open connections. */
     public int connections() {
         return listener.connections();
+    }
+
+    /** The latencies of the requests served. */
+    public RequestLatencies latencies() {
+        return listener.latencies();
     }
 
     /** A new client. */

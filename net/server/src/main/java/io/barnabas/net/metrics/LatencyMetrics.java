@@ -1,0 +1,133 @@
+package io.barnabas.net.metrics;
+
+import io.barnabas.log.metrics.LatencyHistogram.Snapshot;
+import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.net.kafka.RequestLatencies;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * Exports the latencies of requests, syncs and replication, and the counters of the journals and of frames between nodes.
+ * Latencies are Prometheus histograms, which can be summed over nodes. Those that Kafka has are also exported as the JMX
+ * exporter does it: as gauges of recent quantiles in milliseconds.
+ */
+final class LatencyMetrics {
+
+    /** The label values of the JMX exporter. Dashboards compare them as text, so "0.5" would not match. */
+    private static final List<String> QUANTILES = List.of("0.50", "0.75", "0.95", "0.98", "0.99", "0.999");
+
+    private static final String QUANTILE = "quantile";
+    private static final String REQUEST = "request";
+    private static final double NANOS_PER_MS = 1e6;
+
+    private final RequestLatencies requests;
+    private final LogMetrics log;
+    private final Map<ApiKeys, RecentLatencies> recentTotal = new HashMap<>();
+    private final Map<ApiKeys, RecentLatencies> recentLocal = new HashMap<>();
+    private final RecentLatencies recentSyncs = new RecentLatencies();
+
+    LatencyMetrics(RequestLatencies requests, LogMetrics log) {
+        this.requests = requests;
+        this.log = log;
+    }
+
+    /** @param nowNs the present value of {@link System#nanoTime} */
+    synchronized List<MetricSnapshot> collect(long nowNs) {
+        List<MetricSnapshot> all = new ArrayList<>();
+        requests(nowNs, all);
+        syncs(nowNs, all);
+        journals(all);
+        replication(all);
+        return all;
+    }
+
+    private void requests(long nowNs, List<MetricSnapshot> all) {
+        String prefix = "kafka_network_requestmetrics_";
+        HistogramFamily durations = new HistogramFamily(
+                "barnabas_request_duration_seconds", "Time from reading a request to writing its response", REQUEST);
+        Family total = new Family(prefix + "totaltimems", "Recent total time of requests", REQUEST, QUANTILE);
+        Family local =
+                new Family(prefix + "localtimems", "Recent time of requests in their handler", REQUEST, QUANTILE);
+        Family count = new Family(prefix + "requests", "Completed requests", REQUEST);
+        requests.all().forEach((api, times) -> {
+            Snapshot sinceStart = times.total().snapshot();
+            durations.add(sinceStart, api.name);
+            Snapshot totalTimes =
+                    recentTotal.computeIfAbsent(api, _ -> new RecentLatencies()).of(sinceStart, nowNs);
+            Snapshot localTimes = recentLocal
+                    .computeIfAbsent(api, _ -> new RecentLatencies())
+                    .of(times.local().snapshot(), nowNs);
+            for (String name : kafkaNames(api)) {
+                count.add(sinceStart.count(), name);
+                for (String quantile : QUANTILES) {
+                    total.add(milliseconds(totalTimes, quantile), name, quantile);
+                    local.add(milliseconds(localTimes, quantile), name, quantile);
+                }
+            }
+        });
+        all.addAll(List.of(durations.histogram(), total.gauge(), local.gauge(), count.counter()));
+    }
+
+    /** Kafka reports a consumer's fetch under two names. Followers do not fetch here. */
+    private static List<String> kafkaNames(ApiKeys api) {
+        return api == ApiKeys.FETCH ? List.of(api.name, "FetchConsumer") : List.of(api.name);
+    }
+
+    private static double milliseconds(Snapshot durations, String quantile) {
+        return durations.quantileNanos(Double.parseDouble(quantile)) / NANOS_PER_MS;
+    }
+
+    private void syncs(long nowNs, List<MetricSnapshot> all) {
+        Snapshot segments = log.segmentSync.snapshot();
+        Snapshot journals = log.journalSync.snapshot();
+        all.add(new HistogramFamily("barnabas_fsync_duration_seconds", "Time to sync a log or a journal", "file")
+                .add(segments, "segment")
+                .add(journals, "journal")
+                .histogram());
+
+        String name = "kafka_log_logflushstats_logflushrateandtimems";
+        Snapshot both = segments.plus(journals);
+        Snapshot recent = recentSyncs.of(both, nowNs);
+        Family times = new Family(name, "Recent time to sync a log or a journal", QUANTILE);
+        QUANTILES.forEach(quantile -> times.add(milliseconds(recent, quantile), quantile));
+        all.add(times.gauge());
+        // As a counter it would get the suffix _total, which dashboards do not expect.
+        Family count = new Family(name + "_count", "Syncs of logs and journals");
+        count.add(both.count());
+        all.add(count.gauge());
+    }
+
+    private void journals(List<MetricSnapshot> all) {
+        all.add(new HistogramFamily("barnabas_checkpoint_duration_seconds", "Time of a journal's checkpoint")
+                .add(log.checkpoint.snapshot())
+                .histogram());
+        all.add(counter("barnabas_journal_rounds", "Rounds of the journals, each with one sync", log.journalRounds));
+        all.add(counter("barnabas_journal_entries", "Entries written to the journals", log.journalEntries));
+        all.add(counter("barnabas_journal_written_bytes", "Bytes written to the journals", log.journalBytes));
+        Family bypassed = new Family(
+                "barnabas_journal_bypassed_writes", "Small writes that had to sync their own segment", "cause");
+        bypassed.add(log.bypassedFullJournal.sum(), "full");
+        bypassed.add(log.bypassedFailedJournal.sum(), "failed");
+        all.add(bypassed.counter());
+    }
+
+    private void replication(List<MetricSnapshot> all) {
+        all.add(new HistogramFamily(
+                        "barnabas_replication_duration_seconds", "Time from an append on the leader to its commit")
+                .add(log.replication.snapshot())
+                .histogram());
+        all.add(counter("barnabas_replication_sent_frames", "Frames sent to other nodes", log.framesSent));
+        all.add(counter("barnabas_replication_sent_messages", "Messages sent to other nodes", log.messagesSent));
+    }
+
+    private static MetricSnapshot counter(String name, String help, LongAdder value) {
+        Family family = new Family(name, help);
+        family.add(value.sum());
+        return family.counter();
+    }
+}
