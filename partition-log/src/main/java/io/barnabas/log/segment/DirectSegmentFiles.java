@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The file system of this machine, by {@link Files}. */
-enum DirectSegmentFiles implements SegmentFiles {
-    INSTANCE;
+record DirectSegmentFiles(OpenSegments openSegments) implements SegmentFiles {
+
+    static final SegmentFiles INSTANCE = new DirectSegmentFiles(OpenSegments.UNLIMITED);
 
     @Override
     public void createDirectory(Path directory) throws IOException {
@@ -29,6 +30,11 @@ enum DirectSegmentFiles implements SegmentFiles {
     @Override
     public FileChannel open(Path file) throws IOException {
         return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    @Override
+    public FileChannel openExisting(Path file) throws IOException {
+        return FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
     @Override

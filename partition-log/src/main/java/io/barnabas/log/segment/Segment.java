@@ -32,6 +32,9 @@ final class Segment {
     /** The file's size: what follows the extent is {@link SpaceAhead}, or what a failed append has left. */
     private long fileSize;
 
+    /** The position below which this process has no unsynced writes. */
+    private long syncedSize;
+
     private long firstTimestamp = -1;
     private boolean ragged;
 
@@ -53,6 +56,7 @@ final class Segment {
         this.times = new RecordTimes(config.unpacking());
         this.extent = extent;
         this.fileSize = extent.size();
+        this.syncedSize = extent.size();
         entries.startAt(extent.size());
         this.firstAppendMs = firstAppendMs;
     }
@@ -152,6 +156,7 @@ final class Segment {
     void resume(Extent whole, long size) {
         extent = whole;
         fileSize = size;
+        syncedSize = whole.size();
     }
 
     /** Sets the extent that a reader of all headers found, unless it is known already. */
@@ -206,11 +211,23 @@ final class Segment {
             return;
         }
         try {
-            file.force();
+            sync();
         } catch (IOException | RuntimeException e) {
             dirty.set(true);
             throw e;
         }
+    }
+
+    private void sync() throws IOException {
+        long size = extent.size();
+        if (!file.force()) {
+            try {
+                SegmentScrub.from(this, Math.min(syncedSize, size));
+            } catch (IOException e) {
+                throw file.lost(new IOException("written batches cannot be read back: " + e.getMessage(), e));
+            }
+        }
+        syncedSize = size;
     }
 
     /** Truncates the segment to a shorter extent, for good when this returns. The caller truncates the index. */
@@ -222,7 +239,7 @@ final class Segment {
         fileSize = shorter.size();
         ragged = false;
         entries.truncate(shorter);
-        file.force();
+        sync();
     }
 
     /** Returns the extent of the batches that end at or below {@code offset}. */
@@ -342,7 +359,7 @@ final class Segment {
     FileSlice recentSlice(long offset, long upperOffset, int maxBytes, boolean atLeastOne) {
         TailPositions.Range known =
                 tail.range(offset, Math.min(upperOffset, extent.nextOffset()), maxBytes, atLeastOne);
-        return known != null && known.isRecent(System.nanoTime()) && file.retain()
+        return known != null && known.isRecent(System.nanoTime()) && file.retainIfOpen()
                 ? new FileSlice(file, known.position(), known.sizeInBytes())
                 : null;
     }

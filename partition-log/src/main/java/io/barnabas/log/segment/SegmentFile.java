@@ -1,6 +1,7 @@
 package io.barnabas.log.segment;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
@@ -15,11 +16,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One open file with a count of its holders: the log, and each slice or scan. It is closed when the last of them releases
+ * One file with a count of its holders: the log, and each slice or scan. It is closed for good when the last of them releases
  * it.
  *
- * <p>An interrupt closes a {@link FileChannel} for all threads that use it. So a closed channel of a file that is still held
- * is opened again.
+ * <p>After {@link #closeWhenCold} the file may be closed while only the log holds it. An interrupt also closes a {@link
+ * FileChannel}, for all threads that use it. In both cases the file is opened again on demand, and never created again: a
+ * file that has vanished meanwhile is lost data.
  */
 final class SegmentFile {
 
@@ -32,48 +34,198 @@ final class SegmentFile {
     private final SegmentFiles files;
     private volatile Path path;
     private final AtomicInteger holders = new AtomicInteger(1);
-    private volatile FileChannel channel;
+    /** Null while the file is cold, or not created yet. */
+    private volatile @Nullable FileChannel channel;
+
+    private volatile OpenSegments openSegments = OpenSegments.UNLIMITED;
+    private volatile boolean created;
+    private volatile boolean used;
+    private volatile boolean unsynced;
+    private volatile boolean closedUnsynced;
     private volatile boolean deleted;
     private volatile @Nullable IOException syncFailure;
 
+    /** Opens a file, and creates it when it is missing. */
     SegmentFile(SegmentFiles files, Path path) throws IOException {
+        this(files, path, false);
+        this.channel = open(files.openSegments());
+    }
+
+    private SegmentFile(SegmentFiles files, Path path, boolean closeWhenCold) {
         this.files = files;
         this.path = path;
-        this.channel = files.open(path);
+        if (closeWhenCold) {
+            this.openSegments = files.openSegments();
+        }
+    }
+
+    /** Returns an empty file that is created by its first write, and closed when it is cold. */
+    static SegmentFile onFirstWrite(SegmentFiles files, Path path) {
+        return new SegmentFile(files, path, true);
+    }
+
+    /** Lets the file be closed when other files need its descriptor. */
+    synchronized void closeWhenCold() {
+        openSegments = files.openSegments();
+        if (channel != null) {
+            openSegments.opened(this);
+        }
     }
 
     Path path() {
         return path;
     }
 
-    /** Holds the file; returns false when it was released by all its holders. */
+    /** Whether the file was ever created. */
+    boolean isCreated() {
+        return created;
+    }
+
+    /** Holds the file; returns false when it was released by all its holders, or was deleted while it was closed. */
     boolean retain() {
+        return hold() && keepHeld(!deleted || channel != null);
+    }
+
+    /** Holds the file if it is open now, for a thread that must not wait for the disk. */
+    boolean retainIfOpen() {
+        return hold() && keepHeld(channel != null);
+    }
+
+    private boolean keepHeld(boolean keep) {
+        try {
+            if (!keep) {
+                release();
+            }
+            return keep;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean hold() {
         return holders.getAndUpdate(n -> n == 0 ? 0 : n + 1) > 0;
+    }
+
+    /** Holds the file for one operation, so that it is not closed meanwhile. */
+    private void pin() throws ClosedChannelException {
+        if (!hold()) {
+            throw new ClosedChannelException();
+        }
     }
 
     void release() throws IOException {
         int left = holders.decrementAndGet();
         if (left == 0) {
-            channel.close();
+            close();
         } else if (left < 0) {
             throw new IllegalStateException(path + " was released more often than held");
         }
     }
 
-    FileChannel channel() throws IOException {
+    private synchronized void close() throws IOException {
         FileChannel current = channel;
-        return current.isOpen() ? current : reopen();
+        if (current != null) {
+            openSegments.closed(this);
+            current.close();
+        }
     }
 
-    private synchronized FileChannel reopen() throws IOException {
-        if (!channel.isOpen()) {
-            // Another file may have the name by now.
-            if (deleted || holders.get() == 0) {
-                throw new ClosedChannelException();
-            }
-            channel = files.open(path);
+    /** Whether the file was used since the last call. */
+    boolean wasUsed() {
+        boolean was = used;
+        used = false;
+        return was;
+    }
+
+    /** Closes the file until its next use, unless it is in use or could not be opened again. */
+    void closeUnlessHeld() {
+        // Checked without the lock too: a thread that opens a file holds that lock while it closes others.
+        if (holders.get() != 1) {
+            return;
         }
-        return channel;
+        synchronized (this) {
+            FileChannel current = channel;
+            if (current == null || deleted) {
+                return;
+            }
+            // A user counts itself and then reads the channel. With the opposite order here, one sees the other.
+            channel = null;
+            if (holders.get() != 1) {
+                channel = current;
+                return;
+            }
+            openSegments.closed(this);
+            try {
+                current.close();
+            } catch (IOException e) {
+                // Some file systems report a failed write-back only here.
+                lost(e);
+            }
+        }
+    }
+
+    /** Whether the file is open, or can be opened within the limit of open segments. */
+    boolean hasDescriptor() {
+        return channel != null || !created || openSegments.makeRoom();
+    }
+
+    /** Returns the channel, which stays open as long as the caller holds the file. */
+    FileChannel channel() throws IOException {
+        return channel(false);
+    }
+
+    private FileChannel channel(boolean toWrite) throws IOException {
+        if (!used) {
+            used = true;
+        }
+        FileChannel current = channel;
+        return current != null && current.isOpen() ? current : reopen(toWrite);
+    }
+
+    private synchronized FileChannel reopen(boolean toWrite) throws IOException {
+        FileChannel current = channel;
+        if (current != null && current.isOpen()) {
+            return current;
+        }
+        // Another file may have the name by now.
+        if (deleted || holders.get() == 0 || !(created || toWrite)) {
+            throw new ClosedChannelException();
+        }
+        return openNow();
+    }
+
+    private FileChannel openNow() throws IOException {
+        FileChannel opened;
+        try {
+            opened = open(openSegments);
+        } catch (NoSuchFileException e) {
+            throw created ? lost(e) : DiskFault.of(path, e);
+        } catch (IOException e) {
+            throw DiskFault.of(path, e);
+        }
+        closedUnsynced |= unsynced;
+        channel = opened;
+        openSegments.opened(this);
+        return opened;
+    }
+
+    private FileChannel open(OpenSegments others) throws IOException {
+        others.makeRoom();
+        try {
+            return openOrCreate();
+        } catch (IOException e) {
+            // Java has no exception of its own for "too many open files".
+            if (e instanceof NoSuchFileException || !others.giveUpSome()) {
+                throw e;
+            }
+            return openOrCreate();
+        }
+    }
+
+    private FileChannel openOrCreate() throws IOException {
+        FileChannel opened = created ? files.openExisting(path) : files.open(path);
+        created = true;
+        return opened;
     }
 
     /** Opens another channel for reading, which the caller closes; fails when the file has lost its name. */
@@ -87,11 +239,25 @@ final class SegmentFile {
     }
 
     long size() throws IOException {
-        return channel().size();
+        pin();
+        try {
+            return created ? channel().size() : 0;
+        } finally {
+            release();
+        }
     }
 
     /** Fills {@code into} from {@code position} as far as the file goes, and returns the number of bytes read. */
     int read(ByteBuffer into, long position) throws IOException {
+        pin();
+        try {
+            return readPinned(into, position);
+        } finally {
+            release();
+        }
+    }
+
+    private int readPinned(ByteBuffer into, long position) throws IOException {
         int start = into.position();
         for (boolean again = true; ; again = false) {
             try {
@@ -121,7 +287,16 @@ final class SegmentFile {
      * may write their small files at the same time.
      */
     void write(ByteBuffer[] bytes, long position) throws IOException {
-        FileChannel to = channel();
+        pin();
+        try {
+            write(bytes, position, channel(true));
+        } finally {
+            unsynced = true;
+            release();
+        }
+    }
+
+    private void write(ByteBuffer[] bytes, long position, FileChannel to) throws IOException {
         int size = Stream.of(bytes).mapToInt(ByteBuffer::remaining).sum();
         ByteBuffer staging = size <= SMALL
                 ? ByteBuffer.allocate(size)
@@ -157,32 +332,59 @@ final class SegmentFile {
     }
 
     void truncate(long size) throws IOException {
+        pin();
         try {
-            channel().truncate(size);
+            if (created) {
+                channel().truncate(size);
+            }
         } catch (IOException e) {
             throw DiskFault.of(path, e);
+        } finally {
+            release();
         }
     }
 
     /**
      * Syncs the file.
      *
+     * @return false when the file was closed between a write and this sync. The system may then have forgotten a failed
+     *     write-back, together with the file's pages, so the caller must read back what it wrote
      * @throws IOException when the disk failed now or at an earlier call: the system then may have dropped the pages and
      *     call the file clean, so that another attempt would succeed without having written them
      */
-    void force() throws IOException {
+    boolean force() throws IOException {
         IOException earlier = syncFailure;
         if (earlier != null) {
             throw earlier;
         }
+        pin();
         try {
-            channel().force(false);
+            return !created || force(channel());
+        } finally {
+            release();
+        }
+    }
+
+    private boolean force(FileChannel open) throws IOException {
+        unsynced = false;
+        try {
+            open.force(false);
         } catch (ClosedChannelException e) {
+            unsynced = true;
             throw e;
         } catch (IOException e) {
-            syncFailure = DiskFault.ofSync(path, e);
-            throw syncFailure;
+            throw lost(e);
         }
+        boolean stayedOpen = !closedUnsynced;
+        closedUnsynced = false;
+        return stayedOpen;
+    }
+
+    /** Notes that written bytes may be lost; every later sync fails with the exception that is returned. */
+    IOException lost(IOException cause) {
+        IOException loss = DiskFault.ofSync(path, cause);
+        syncFailure = loss;
+        return loss;
     }
 
     /** Renames the file; a file that has the new name is replaced. */
@@ -192,7 +394,7 @@ final class SegmentFile {
     }
 
     void delete() throws IOException {
-        deleted = true;
+        supersede();
         files.delete(path);
     }
 
@@ -204,13 +406,22 @@ final class SegmentFile {
     synchronized void expectThere() throws IOException {
         // A segment is always in the directory of its log.
         Path directory = Objects.requireNonNull(path.getParent());
-        if (!deleted && !files.list(directory).contains(path) && !deleted) {
+        if (created && !deleted && !files.list(directory).contains(path) && !deleted) {
             throw new CorruptLogException(path, 0, "the file is gone");
         }
     }
 
     /** Notes that another file takes this one's name: holders read on, but the file is not opened again. */
-    void supersede() {
+    synchronized void supersede() throws IOException {
+        boolean hadName = !deleted;
         deleted = true;
+        // Readers that hold the file may not have opened it yet.
+        if (hadName && created && channel == null && holders.get() > 1 && hold()) {
+            try {
+                openNow();
+            } finally {
+                release();
+            }
+        }
     }
 }

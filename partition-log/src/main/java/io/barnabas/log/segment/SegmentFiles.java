@@ -2,6 +2,7 @@ package io.barnabas.log.segment;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -16,6 +17,21 @@ public interface SegmentFiles {
         return DirectSegmentFiles.INSTANCE;
     }
 
+    /** The file system of this machine, with a limit for the number of open segment files. */
+    static SegmentFiles direct(int openSegments) {
+        return new DirectSegmentFiles(new OpenSegments(openSegments));
+    }
+
+    /** The limit of open segment files, which all logs on this file system share. */
+    default OpenSegments openSegments() {
+        return OpenSegments.UNLIMITED;
+    }
+
+    /** Whether a new log has no segment file until its first batch is written. */
+    default boolean createsOnFirstWrite() {
+        return false;
+    }
+
     /** Makes a directory and its parents unless it is there. */
     void createDirectory(Path directory) throws IOException;
 
@@ -24,6 +40,19 @@ public interface SegmentFiles {
 
     /** Opens a file for reading and writing; makes it when it is missing. */
     FileChannel open(Path file) throws IOException;
+
+    /**
+     * Opens a file for reading and writing, and never creates it.
+     *
+     * @throws NoSuchFileException when it is missing
+     */
+    default FileChannel openExisting(Path file) throws IOException {
+        Path directory = file.getParent();
+        if (directory == null || !list(directory).contains(file)) {
+            throw new NoSuchFileException(file.toString());
+        }
+        return open(file);
+    }
 
     /** When a file was created, in milliseconds since 1970, as well as the file system knows. */
     long createdMs(Path file) throws IOException;

@@ -34,7 +34,7 @@ final class SegmentList {
         this.files = files;
         this.directory = directory;
         this.index = index;
-        this.segments = found.isEmpty() ? List.of(newSegment(0, config)) : List.copyOf(found);
+        this.segments = found.isEmpty() ? List.of(firstSegment(config)) : List.copyOf(found);
     }
 
     /** The segments, oldest first, at least one; also of a closed log. */
@@ -69,11 +69,22 @@ final class SegmentList {
         return next;
     }
 
+    private Segment firstSegment(SegmentLogConfig config) throws IOException {
+        return files.createsOnFirstWrite()
+                ? emptySegment(0, SegmentFile.onFirstWrite(files, SegmentRecovery.fileOf(directory, 0)), config)
+                : newSegment(0, config);
+    }
+
     private Segment newSegment(long baseOffset, SegmentLogConfig config) throws IOException {
         SegmentFile file = new SegmentFile(files, SegmentRecovery.fileOf(directory, baseOffset));
         if (file.size() > 0) {
             file.truncate(0);
         }
+        file.closeWhenCold();
+        return emptySegment(baseOffset, file, config);
+    }
+
+    private Segment emptySegment(long baseOffset, SegmentFile file, SegmentLogConfig config) {
         directoryDirty.set(true);
         Segment segment = new Segment(baseOffset, file, index, config, Extent.empty(baseOffset), 0);
         segment.entries().completed(segment.entries().state(), segment.extent());
@@ -215,18 +226,22 @@ final class SegmentList {
         } finally {
             removals.unlock();
         }
-        for (Segment segment : all.reversed()) {
-            segment.file().delete();
-        }
-        for (Path file : files.list(directory)) {
-            if (SwapRecovery.isPassing(file)) {
-                files.delete(file);
+        boolean wasOpen = !closed;
+        closed = true;
+        try {
+            for (Segment segment : all.reversed()) {
+                segment.file().delete();
             }
-        }
-        files.syncDirectory(directory);
-        if (!closed) {
-            closed = true;
-            release(all);
+            for (Path file : files.list(directory)) {
+                if (SwapRecovery.isPassing(file)) {
+                    files.delete(file);
+                }
+            }
+            files.syncDirectory(directory);
+        } finally {
+            if (wasOpen) {
+                release(all);
+            }
         }
     }
 

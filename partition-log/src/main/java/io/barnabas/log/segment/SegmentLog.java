@@ -174,12 +174,13 @@ public final class SegmentLog implements Compactable, Closeable {
     }
 
     /**
-     * Makes durable what was written before the call, file names included.
+     * Makes durable what was written before the call, file names included. Calls take turns: one that finds nothing to sync
+     * must not return while another one is still syncing it.
      *
      * @return the offset below which everything is durable
      * @throws IOException when the disk failed; then nothing more may be claimed durable
      */
-    public long flush() throws IOException {
+    public synchronized long flush() throws IOException {
         List<Segment> all = segments.open();
         long end = all.getLast().extent().nextOffset();
         for (Segment segment : all) {
@@ -206,7 +207,7 @@ public final class SegmentLog implements Compactable, Closeable {
      *
      * @throws IllegalArgumentException when the offset is below the log's start
      */
-    public void truncateTo(long offset) throws IOException {
+    public synchronized void truncateTo(long offset) throws IOException {
         segments.requireOpen();
         if (offset >= logEndOffset()) {
             return;
@@ -292,7 +293,8 @@ public final class SegmentLog implements Compactable, Closeable {
     /**
      * Returns whole batches from the one that holds {@code offset}, or follows it when it lies in a gap, all of one segment
      * and all below {@code upperOffset}. Empty when there is none, or when the first is larger than {@code maxBytes} and
-     * {@code atLeastOne} is not set.
+     * {@code atLeastOne} is not set. Without {@code atLeastOne} also empty when other slices hold all the files that may be
+     * open.
      *
      * @return to be released by the caller
      * @throws IllegalArgumentException when the offset is below the log's start
@@ -449,7 +451,9 @@ public final class SegmentLog implements Compactable, Closeable {
         try {
             segments.all().getLast().trim();
             flush();
-            CleanShutdown.write(files, directory, segments.all());
+            if (segments.all().getFirst().file().isCreated()) {
+                CleanShutdown.write(files, directory, segments.all());
+            }
         } finally {
             close();
         }

@@ -30,7 +30,7 @@ final class SegmentReads {
             }
             FileSlice slice = null;
             try {
-                slice = segment.slice(offset, upperOffset, maxBytes, atLeastOne);
+                slice = sliceOf(segment, offset, upperOffset, maxBytes, atLeastOne);
                 return slice;
             } finally {
                 if (slice == null) {
@@ -38,6 +38,20 @@ final class SegmentReads {
                 }
             }
         }
+    }
+
+    private static FileSlice sliceOf(Segment segment, long offset, long upperOffset, int maxBytes, boolean atLeastOne)
+            throws IOException {
+        // Each slice keeps its file open, and one fetch may ask for more partitions than there are descriptors.
+        if (!atLeastOne && !segment.file().hasDescriptor()) {
+            return new FileSlice(segment.file(), 0, 0);
+        }
+        FileSlice slice = segment.slice(offset, upperOffset, maxBytes, atLeastOne);
+        if (slice.sizeInBytes() > 0) {
+            // A cold file is opened now, while the reader can report that it is gone.
+            segment.file().channel();
+        }
+        return slice;
     }
 
     void scan(long fromOffset, long toOffset, BatchVisitor visitor) throws IOException {

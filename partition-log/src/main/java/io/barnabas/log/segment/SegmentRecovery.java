@@ -35,7 +35,7 @@ final class SegmentRecovery {
     private final long recoveryOffset;
     private final long durableOffset;
     private final List<Segment> segments = new ArrayList<>();
-    private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK);
+    private ByteBuffer chunk = ByteBuffer.allocate(0);
     private long batchesChecked;
     private Optional<Report.Cut> cut = Optional.empty();
     private Optional<CleanShutdown> clean = Optional.empty();
@@ -129,6 +129,7 @@ final class SegmentRecovery {
         SegmentFile file = new SegmentFile(files, path);
         Segment segment = new Segment(base, file, index, config, Extent.empty(base), firstAppendMs(path, base));
         segments.add(segment);
+        file.closeWhenCold();
         long size = file.size();
         long nextBase = i + 1 < bases.size() ? bases.get(i + 1) : Long.MAX_VALUE;
         if (clean.isPresent()) {
@@ -258,6 +259,9 @@ final class SegmentRecovery {
 
     /** Computes a batch's CRC in chunks: before the CRC is checked, the size may be wrong by a gigabyte. */
     private int crcOf(SegmentFile file, long position, int size) throws IOException {
+        if (chunk.capacity() < Math.min(CHUNK, size)) {
+            chunk = ByteBuffer.allocate((int) Math.min(CHUNK, 2L * size));
+        }
         CRC32C crc = new CRC32C();
         long at = position + BatchHeader.ATTRIBUTES_AT;
         long end = position + size;

@@ -19,17 +19,34 @@ final class SegmentScrub {
     private final SegmentFile file;
     private final Extent extent;
     private final long upperOffset;
-    private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK).limit(0);
+    private final ByteBuffer chunk;
     private long chunkStart;
     private long position;
     private long next;
     private int epoch;
 
     SegmentScrub(Segment segment, long upperOffset) {
+        this(segment, 0, upperOffset);
+    }
+
+    private SegmentScrub(Segment segment, long position, long upperOffset) {
         this.file = segment.file();
         this.extent = segment.extent();
         this.upperOffset = upperOffset;
         this.next = segment.baseOffset();
+        this.position = position;
+        this.chunk = ByteBuffer.allocate(Math.clamp(extent.size() - position, 0, CHUNK))
+                .limit(0);
+    }
+
+    /**
+     * Checks the batches of a segment from a position on.
+     *
+     * @throws CorruptLogException when one is damaged
+     */
+    static void from(Segment segment, long position) throws IOException {
+        SegmentScrub scrub = new SegmentScrub(segment, position, Long.MAX_VALUE);
+        while (scrub.step() > 0) {}
     }
 
     /**

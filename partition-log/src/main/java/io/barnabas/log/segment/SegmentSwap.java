@@ -59,8 +59,9 @@ final class SegmentSwap {
             throw e;
         }
         publish.run();
-        old.getFirst().file().supersede();
+        next.file().closeWhenCold();
         try {
+            old.getFirst().file().supersede();
             for (Segment segment : old.subList(1, old.size())) {
                 segment.file().delete();
             }

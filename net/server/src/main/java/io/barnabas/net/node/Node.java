@@ -352,7 +352,7 @@ public final class Node implements AutoCloseable {
                 configAt(quorum.image()).host(storage, new QuorumLogStarts(quorum)),
                 config.log().retentionCheck().toMillis(),
                 config.log().scrub(),
-                SegmentFiles.direct(),
+                SegmentFiles.direct(FileNeeds.openSegments()),
                 this::directoryFailed,
                 memory.unpacking(),
                 directories.metadata().logFeatures()));

@@ -8,16 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Compares the files that a node has open by itself with the limit of open files before its logs are opened: each segment is
- * one for as long as the node runs.
+ * Compares the files that a node has open by itself with the limit of open files before its logs are opened. Segments take a
+ * quarter of the limit at most; beyond that, those that were not used lately are closed.
  *
  * @param limit the process's limit of open files
- * @param segments segment files of all replicas
+ * @param segments segment files that will be open
  * @param others jars, indexes, the metadata quorum and what else is open without any client
  */
 public record FileNeeds(long limit, long segments, long others) {
@@ -27,19 +28,33 @@ public record FileNeeds(long limit, long segments, long others) {
 
     private static final int ROUND = 1_000;
 
+    /** Each open file takes memory of the heap and of the kernel, also where the limit is millions. */
+    private static final int MOST_OPEN_SEGMENTS = 1 << 16;
+
+    /** Returns the number of segment files that the node keeps open at most. */
+    public static int openSegments() {
+        return Math.clamp(OpenFiles.processLimit() / 4, 1, MOST_OPEN_SEGMENTS);
+    }
+
     public static FileNeeds of(Collection<LogDirectoryConfig> directories) throws IOException {
+        long most = openSegments();
         long segments = 0;
         for (LogDirectoryConfig directory : directories) {
             if (directory.offline().isEmpty()) {
-                segments += segments(directory.path().resolve("partitions"));
+                segments += segments(directory.path().resolve("partitions"), most - segments);
             }
         }
         return new FileNeeds(OpenFiles.processLimit(), segments, OpenFiles.open() + SOON);
     }
 
-    private static long segments(Path partitions) throws IOException {
+    /** Counts the segment files in a log directory, up to {@code most}. */
+    private static long segments(Path partitions, long most) throws IOException {
         try (Stream<Path> replicas = Files.list(partitions)) {
-            return replicas.mapToLong(FileNeeds::segmentsOf).sum();
+            long segments = 0;
+            for (Iterator<Path> each = replicas.iterator(); segments < most && each.hasNext(); ) {
+                segments += segmentsOf(each.next());
+            }
+            return Math.min(segments, most);
         } catch (NoSuchFileException e) {
             return 0;
         }
