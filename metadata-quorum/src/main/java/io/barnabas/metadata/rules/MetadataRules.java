@@ -284,21 +284,27 @@ public final class MetadataRules {
     }
 
     private static List<PartitionInfo> partitions(
-            MetadataImage image, int first, List<List<Integer>> lists, long index) {
+            MetadataImage image, int firstNumber, List<List<Integer>> lists, long index) {
         List<PartitionInfo> partitions = new ArrayList<>(lists.size());
+        // Partitions on the same nodes share their replica list and their members.
+        Map<List<Integer>, PartitionInfo> first = new HashMap<>();
         for (List<Integer> replicas : lists) {
-            int firstLeader =
-                    replicas.stream().filter(image::isLive).findFirst().orElse(replicas.getFirst());
-            partitions.add(new PartitionInfo(
-                    first + partitions.size(),
-                    replicas,
-                    PartitionInfo.NO_LEADER,
-                    -1,
-                    PartitionMembers.first(index, firstLeader, replicas),
-                    Optional.empty(),
-                    Optional.empty()));
+            PartitionInfo like = first.computeIfAbsent(replicas, _ -> newPartition(image, replicas, index));
+            partitions.add(like.withNumber(firstNumber + partitions.size()));
         }
         return partitions;
+    }
+
+    private static PartitionInfo newPartition(MetadataImage image, List<Integer> replicas, long index) {
+        int firstLeader = replicas.stream().filter(image::isLive).findFirst().orElse(replicas.getFirst());
+        return new PartitionInfo(
+                0,
+                replicas,
+                PartitionInfo.NO_LEADER,
+                -1,
+                PartitionMembers.first(index, firstLeader, replicas),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static Outcome createPartitions(MetadataImage image, MetadataCommand.CreatePartitions create, long index) {

@@ -1,5 +1,7 @@
 package io.barnabas.metadata.rules.image;
 
+import java.util.ArrayList;
+import java.util.function.Predicate;
 import io.barnabas.metadata.rules.access.Security;
 import java.util.Collection;
 import java.util.List;
@@ -23,7 +25,7 @@ import org.pcollections.TreePMap;
  * @param featureLevel the level, of {@link FeatureLevels}, of the commands and formats that all nodes understand
  * @param nodes registered nodes by id
  * @param topics topics by name
- * @param topicNames topic names by id
+ * @param topicNames topic names by id; the same object until a topic is created or deleted
  * @param configs overrides by resource; those of topics live in {@link TopicInfo#configs}
  * @param nextProducerId the first producer id not yet reserved
  * @param coordinators the coordinator of each shard of groups, by {@link GroupShards shard}
@@ -36,7 +38,7 @@ public record MetadataImage(
         int featureLevel,
         PSortedMap<Integer, NodeInfo> nodes,
         PSortedMap<String, TopicInfo> topics,
-        PMap<UUID, String> topicNames,
+        PSortedMap<UUID, String> topicNames,
         PMap<ConfigResource, Map<String, String>> configs,
         long nextProducerId,
         PVector<Coordinator> coordinators,
@@ -60,7 +62,7 @@ public record MetadataImage(
                 featureLevel,
                 nodes,
                 topics,
-                topicNames,
+                TreePMap.from(topicNames),
                 configs,
                 nextProducerId,
                 coordinators,
@@ -103,10 +105,33 @@ public record MetadataImage(
 
     /** A partition of a topic. */
     public Optional<PartitionInfo> partition(UUID topicId, int partition) {
-        return topic(topicId)
-                .filter(topic ->
-                        partition >= 0 && partition < topic.partitions().size())
-                .map(topic -> topic.partitions().get(partition));
+        return topic(topicId).flatMap(topic -> topic.partition(partition));
+    }
+
+    /** The topic of a {@link PartitionIds partition id}; it may have no partition of that number. */
+    public Optional<TopicInfo> topicOf(UUID partitionId) {
+        // No id of the topic sorts before that of its first partition.
+        return Optional.ofNullable(topicNames.ceilingEntry(PartitionIds.of(partitionId, 0)))
+                .filter(topic -> PartitionIds.belongs(partitionId, topic.getKey()))
+                .map(topic -> topics.get(topic.getValue()));
+    }
+
+    /** The partition of a {@link PartitionIds partition id}. */
+    public Optional<PartitionInfo> partitionOf(UUID partitionId) {
+        return topicOf(partitionId).flatMap(topic -> topic.partition(PartitionIds.partition(partitionId)));
+    }
+
+    /** Returns the ids of the partitions that meet a condition. It visits all partitions, so it is for rare occasions. */
+    public List<UUID> partitionIds(Predicate<PartitionInfo> condition) {
+        List<UUID> ids = new ArrayList<>();
+        for (TopicInfo topic : topics.values()) {
+            for (PartitionInfo partition : topic.partitions()) {
+                if (condition.test(partition)) {
+                    ids.add(PartitionIds.of(topic.id(), partition.partition()));
+                }
+            }
+        }
+        return ids;
     }
 
     /** Whether the cluster has agreed on a level that has a feature. */
@@ -219,18 +244,19 @@ public record MetadataImage(
     }
 
     public MetadataImage withTopic(TopicInfo topic) {
+        boolean isKnown = topic.name().equals(topicNames.get(topic.id()));
         return new MetadataImage(
                 index,
                 clusterId,
                 featureLevel,
                 nodes,
                 topics.plus(topic.name(), topic),
-                topicNames.plus(topic.id(), topic.name()),
+                isKnown ? topicNames : topicNames.plus(topic.id(), topic.name()),
                 configs,
                 nextProducerId,
                 coordinators,
                 security,
-                metricNames.plus(TopicNames.inMetrics(topic.name()), topic.name()));
+                isKnown ? metricNames : metricNames.plus(TopicNames.inMetrics(topic.name()), topic.name()));
     }
 
     public MetadataImage withPartition(UUID topicId, PartitionInfo partition) {

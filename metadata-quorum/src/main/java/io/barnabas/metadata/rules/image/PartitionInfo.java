@@ -77,6 +77,19 @@ public record PartitionInfo(
         return replicas.stream().filter(id -> !wanted().contains(id)).toList();
     }
 
+    /** Whether another version of this partition differs at most in its leader and in its log start offset. */
+    public boolean hasSameReplicas(PartitionInfo other) {
+        return replicas.equals(other.replicas)
+                && members.equals(other.members)
+                && reassignment.equals(other.reassignment)
+                && recovery.equals(other.recovery)
+                && needsRepairFromBucket() == other.needsRepairFromBucket();
+    }
+
+    public PartitionInfo withNumber(int number) {
+        return new PartitionInfo(number, replicas, leader, leaderEpoch, members, reassignment, recovery, tiered);
+    }
+
     public PartitionInfo withLeader(int newLeader, int newEpoch) {
         return new PartitionInfo(partition, replicas, newLeader, newEpoch, members, reassignment, recovery, tiered);
     }

@@ -68,7 +68,7 @@ public record PartitionMembers(
         return Optional.ofNullable(newestOn(node));
     }
 
-    /** Loops, as nodes ask this of all their partitions several times a second. */
+    /** Loops, as nodes ask this of each busy partition several times a second. */
     private @Nullable ReplicaName newestOn(int node) {
         ReplicaName newest = null;
         for (List<ReplicaName> names : List.of(current, next, learners)) {

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules.image;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -14,13 +15,18 @@ import org.pcollections.TreePVector;
  * @param partitions indexed by partition number
  * @param configs the overrides set on the topic, as given
  */
-public record TopicInfo(UUID id, String name, PVector<PartitionInfo> partitions, Map<String, String> configs) {
+public record TopicInfo(UUID id, String name, List<PartitionInfo> partitions, Map<String, String> configs) {
 
-    public TopicInfo(UUID id, String name, List<PartitionInfo> partitions, Map<String, String> configs) {
-        this(id, name, TreePVector.from(partitions), configs);
+    public TopicInfo {
+        partitions = PartitionList.copyOf(partitions);
+    }
+
+    /** The partition of that number. */
+    public Optional<PartitionInfo> partition(int number) {
+        return number >= 0 && number < partitions.size() ? Optional.of(partitions.get(number)) : Optional.empty();
     }
 
     public TopicInfo withPartition(PartitionInfo changed) {
-        return new TopicInfo(id, name, partitions.with(changed.partition(), changed), configs);
+        return new TopicInfo(id, name, PartitionList.copyOf(partitions).with(changed), configs);
     }
 }
