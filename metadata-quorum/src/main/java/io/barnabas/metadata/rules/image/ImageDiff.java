@@ -31,7 +31,8 @@ public final class ImageDiff {
             MetadataImage before, MetadataImage after, BiPredicate<PartitionInfo, PartitionInfo> isSame) {
         ImageDiff diff = new ImageDiff(isSame);
         if (before.topics() != after.topics()) {
-            diff.merge(before.topics().values().iterator(), after.topics().values().iterator());
+            diff.merge(
+                    before.topics().values().iterator(), after.topics().values().iterator());
         }
         return diff.changed;
     }

@@ -1,8 +1,7 @@
 package io.barnabas.metadata.rules.image;
 
-import java.util.ArrayList;
-import java.util.function.Predicate;
 import io.barnabas.metadata.rules.access.Security;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.PSortedMap;

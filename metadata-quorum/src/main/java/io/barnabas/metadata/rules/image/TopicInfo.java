@@ -1,11 +1,9 @@
 package io.barnabas.metadata.rules.image;
 
-import java.util.Optional;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
-import org.pcollections.PVector;
-import org.pcollections.TreePVector;
 
 /**
  * One topic.

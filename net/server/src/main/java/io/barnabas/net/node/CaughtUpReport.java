@@ -6,24 +6,21 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.metadata.rules.image.PartitionIds;
-import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.node.rules.PendingPartitions;
+import io.barnabas.net.node.rules.PendingPartitions.State;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Reports to the metadata quorum when this node's replicas have all that was committed while the node was away. Only then do
- * they count as in sync, and only then may an operator stop the next node. All state belongs to the control thread.
+ * they count as in sync, and only then may an operator stop the next node. All state belongs to the thread of its duty.
  */
 final class CaughtUpReport {
 
@@ -35,28 +32,29 @@ final class CaughtUpReport {
      */
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
+    private static final int MOST_NAMED = 100;
+
     private final int nodeId;
     private final UUID incarnation;
     private final MetadataQuorum quorum;
     private final PartitionHost host;
-    private final ScheduledExecutorService control;
-    /**
-     * Replicas that have caught up at some time since this node fell behind: under load each lacks something now and then.
-     */
-    private final Set<UUID> reached = new HashSet<>();
+    private final ScheduledExecutorService thread;
+    /** The replicas that have not caught up since this node fell behind; null while it is not behind. */
+    private @Nullable PendingPartitions pending;
 
+    private long checkedNs = System.nanoTime();
     private boolean waiting;
     private long waitingSinceNs;
     private boolean complained;
     private boolean inFlight;
 
     CaughtUpReport(
-            int nodeId, UUID incarnation, MetadataQuorum quorum, PartitionHost host, ScheduledExecutorService control) {
+            int nodeId, UUID incarnation, MetadataQuorum quorum, PartitionHost host, ScheduledExecutorService thread) {
         this.nodeId = nodeId;
         this.incarnation = incarnation;
         this.quorum = quorum;
         this.host = host;
-        this.control = control;
+        this.thread = thread;
     }
 
     Duty duty() {
@@ -69,34 +67,28 @@ final class CaughtUpReport {
                 .filter(node -> node.incarnation().equals(incarnation) && !node.fenced() && !node.caughtUp());
         if (behind.isEmpty()) {
             waiting = false;
-            reached.clear();
-        } else if (!inFlight) {
-            List<String> lacking = lacking(image);
+            pending = null;
+            return;
+        }
+        if (pending == null) {
+            pending = new PendingPartitions(
+                    partition -> partition.members().voters().contains(nodeId));
+        }
+        if (!inFlight && System.nanoTime() - checkedNs >= pending.pauseNs()) {
+            checkedNs = System.nanoTime();
+            List<String> lacking = pending.awaited(image, (id, _) -> state(id));
             if (lacking.isEmpty() || hasTimedOut(lacking)) {
                 report(behind.get().epoch());
             }
         }
     }
 
-    private List<String> lacking(MetadataImage image) {
-        List<String> lacking = new ArrayList<>();
-        for (TopicInfo topic : image.topics().values()) {
-            for (PartitionInfo partition : topic.partitions()) {
-                if (partition.members().voters().contains(nodeId)
-                        && !hasReached(PartitionIds.of(topic.id(), partition.partition()))) {
-                    lacking.add(topic.name() + "-" + partition.partition());
-                }
-            }
-        }
-        return lacking;
-    }
-
-    private boolean hasReached(UUID group) {
-        if (!reached.contains(group)
-                && host.replica(group).filter(CaughtUpReport::isCaughtUpOrLost).isPresent()) {
-            reached.add(group);
-        }
-        return reached.contains(group);
+    private State state(UUID partitionId) {
+        return host.replica(partitionId)
+                        .filter(CaughtUpReport::isCaughtUpOrLost)
+                        .isPresent()
+                ? State.DONE
+                : State.AWAITED;
     }
 
     /** A failed replica does not hold back the report: it is shown as failed, and waits for a repair. */
@@ -117,7 +109,7 @@ final class CaughtUpReport {
             LOG.warn(
                     "this node counts as in sync, though replicas have not caught up {} s after the start: {}",
                     TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS),
-                    lacking);
+                    PendingPartitions.summary(lacking, MOST_NAMED));
         }
         return out;
     }
@@ -125,6 +117,6 @@ final class CaughtUpReport {
     private void report(long epoch) {
         inFlight = true;
         quorum.propose(new MetadataCommand.NodeCaughtUp(nodeId, epoch))
-                .whenCompleteAsync((result, error) -> inFlight = false, control);
+                .whenCompleteAsync((result, error) -> inFlight = false, thread);
     }
 }

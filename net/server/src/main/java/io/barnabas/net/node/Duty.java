@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A periodic task of a node. All duties share the control thread, so none may wait for a disk or for another node: a late
+ * A periodic task of a node. Duties share threads, so none may wait for a disk or for another node: a late
  * heartbeat has the node fenced.
  *
  * @param name what the step does, for the log

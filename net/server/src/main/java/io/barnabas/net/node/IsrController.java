@@ -6,59 +6,80 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.node.rules.IsrChange;
+import io.barnabas.net.node.rules.IsrSchedule;
 import io.barnabas.net.node.rules.PreferredLeaderRule;
 import io.barnabas.net.node.settings.NodeConfig.LeaderBalance;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the in-sync replicas (ISR) and the leaders of this node's partitions as they should be: proposes to the metadata
  * quorum to add replicas that have caught up and to remove those that are behind or lost, and transfers leadership. All
- * decisions are in the metadata only, so that the next leader goes on with them. All state belongs to the control thread.
+ * decisions are in the metadata only, so that the next leader goes on with them. It checks the partitions that the {@link
+ * IsrSchedule} names, and those with work left over. All state belongs to the thread of its duty.
  */
 final class IsrController {
 
     private static final Logger LOG = LoggerFactory.getLogger(IsrController.class);
-    private static final int MOST_CHANGES_AT_ONCE = 1_000;
+
+    /** About 400 KB in one entry of the metadata log. */
+    static final int MOST_CHANGES_AT_ONCE = 10_000;
+
+    /** A partition takes no records during its transfer, so transfers must not queue up. */
+    static final int MOST_TRANSFERS_AT_ONCE = 1_000;
 
     private final int nodeId;
     private final MetadataQuorum quorum;
     private final PartitionHost host;
     private final LeaderBalance balance;
-    private final long lagTimeNs;
-    private final Set<UUID> handedOver = ConcurrentHashMap.newKeySet();
-    /** By partition and node: since when the follower on that node does not keep up. */
-    private final Map<UUID, Map<Integer, Long>> behindSince = new HashMap<>();
-    /** By node: since when the metadata show it as fenced. */
-    private final Map<Integer, Long> goneSince = new HashMap<>();
+    private final LongSupplier clockNs;
+    private final IsrSchedule schedule;
+    private final Set<UUID> transferring = ConcurrentHashMap.newKeySet();
+    /** Partitions whose proposal or transfer has ended, successfully or not; added by other threads. */
+    private final Queue<UUID> ended = new ConcurrentLinkedQueue<>();
+    /** Partitions that need a change of members, and had no room in a proposal. */
+    private final SequencedSet<UUID> waitingChanges = new LinkedHashSet<>();
+    /** Partitions that may need a transfer, and wait for room among those under way. */
+    private final SequencedSet<UUID> waitingTransfers = new LinkedHashSet<>();
+    /** The waiting transfers that return leadership to the preferred replica. */
+    private final Set<UUID> toBalance = new HashSet<>();
 
     private long balancedNs;
     private volatile boolean proposing;
 
     /** @param lagTime {@code replica.lag.time.max.ms} */
-    IsrController(int nodeId, MetadataQuorum quorum, PartitionHost host, LeaderBalance balance, Duration lagTime) {
+    IsrController(
+            int nodeId,
+            MetadataQuorum quorum,
+            PartitionHost host,
+            LeaderBalance balance,
+            Duration lagTime,
+            LongSupplier clockNs) {
         this.nodeId = nodeId;
         this.quorum = quorum;
         this.host = host;
         this.balance = balance;
-        this.lagTimeNs = lagTime.toNanos();
-        this.balancedNs = System.nanoTime();
+        this.clockNs = clockNs;
+        this.balancedNs = clockNs.getAsLong();
+        this.schedule = new IsrSchedule(nodeId, lagTime.toNanos(), balancedNs);
     }
 
     Duty duty() {
@@ -66,92 +87,100 @@ final class IsrController {
     }
 
     private void check() {
+        long now = clockNs.getAsLong();
+        int room = proposing ? 0 : MOST_CHANGES_AT_ONCE;
+        List<UUID> changed = host.takeChanged();
         MetadataImage image = quorum.image();
-        long now = System.nanoTime();
-        boolean balanceNow =
-                balance.enabled() && now - balancedNs >= balance.interval().toNanos();
-        if (balanceNow) {
-            balancedNs = now;
+        Set<UUID> due = schedule.due(image, changed, host::isAlive, now);
+        for (UUID id = ended.poll(); id != null; id = ended.poll()) {
+            due.add(id);
         }
-        watchNodes(image, now);
-        List<MembersChange> changes = new ArrayList<>();
-        Set<UUID> led = new HashSet<>();
-        for (TopicInfo topic : image.topics().values()) {
-            for (PartitionInfo partition : topic.partitions()) {
-                if (partition.replicas().contains(nodeId)) {
-                    attend(image, topic, partition, balanceNow, now, led)
-                            .filter(change -> changes.size() < MOST_CHANGES_AT_ONCE)
-                            .ifPresent(changes::add);
+        balanceIfDue(image, now);
+        move(waitingChanges, room, due);
+        move(waitingTransfers, MOST_TRANSFERS_AT_ONCE - transferring.size(), due);
+        Map<UUID, MembersChange> changes = new LinkedHashMap<>();
+        for (UUID id : due) {
+            attend(image, id, now).ifPresent(change -> {
+                if (changes.size() < room) {
+                    changes.put(id, change);
+                } else {
+                    waitingChanges.add(id);
                 }
-            }
+            });
         }
-        behindSince.keySet().retainAll(led);
         propose(changes);
     }
 
-    private void watchNodes(MetadataImage image, long now) {
-        for (NodeInfo node : image.nodes().values()) {
-            if (node.fenced()) {
-                goneSince.putIfAbsent(node.id(), now);
-            } else {
-                goneSince.remove(node.id());
-            }
+    private void balanceIfDue(MetadataImage image, long now) {
+        if (balance.enabled() && now - balancedNs >= balance.interval().toNanos()) {
+            balancedNs = now;
+            List<UUID> misplaced = image.partitionIds(partition ->
+                    partition.leader() == nodeId && partition.wanted().getFirst() != nodeId);
+            toBalance.addAll(misplaced);
+            waitingTransfers.addAll(misplaced);
         }
     }
 
-    private Optional<MembersChange> attend(
-            MetadataImage image,
-            TopicInfo topic,
-            PartitionInfo partition,
-            boolean balanceNow,
-            long now,
-            Set<UUID> led) {
-        UUID id = PartitionIds.of(topic.id(), partition.partition());
-        // Each of two members has all records that are acknowledged, and neither can go on while it waits for the
-        // other.
+    private static void move(SequencedSet<UUID> waiting, int count, Set<UUID> due) {
+        for (int moved = 0; moved < count && !waiting.isEmpty(); moved++) {
+            due.add(waiting.removeFirst());
+        }
+    }
+
+    /** Begins the transfer that a partition needs, or returns the change of members that it needs. */
+    private Optional<MembersChange> attend(MetadataImage image, UUID id, long now) {
+        boolean balanceNow = toBalance.remove(id);
+        Optional<PartitionInfo> found =
+                image.partitionOf(id).filter(known -> known.replicas().contains(nodeId));
+        if (found.isEmpty()) {
+            schedule.notLed(id);
+            return Optional.empty();
+        }
+        PartitionInfo partition = found.get();
+        return switch (nextStep(image, id, partition, balanceNow, now)) {
+            case IsrChange.Rest rest -> Optional.empty();
+            case IsrChange.TransferLeadership(int node) -> {
+                if (transferring.size() < MOST_TRANSFERS_AT_ONCE) {
+                    transfer(image.topicOf(id).orElseThrow(), partition, id, node);
+                } else {
+                    waitingTransfers.add(id);
+                    if (balanceNow) {
+                        toBalance.add(id);
+                    }
+                }
+                yield Optional.empty();
+            }
+            case IsrChange.Change change ->
+                Optional.of(new MembersChange(
+                        image.topicOf(id).orElseThrow().id(),
+                        partition.partition(),
+                        partition.members().generation(),
+                        change.kind(),
+                        change.nodes()));
+        };
+    }
+
+    private IsrChange nextStep(MetadataImage image, UUID id, PartitionInfo partition, boolean balanceNow, long now) {
+        // Each of two members has all acknowledged records, and neither can go on while it waits for the other.
         boolean isPair = Math.max(
                         partition.members().current().size(),
                         partition.members().next().size())
                 == 2;
         IntPredicate isGone = node -> isPair && !image.isLive(node);
         Optional<LedPartition> own = partition.leader() == nodeId ? host.led(id) : Optional.empty();
-        IsrChange step;
-        if (own.isPresent()) {
-            led.add(id);
-            Map<Integer, Long> behind = behind(id, own.get(), now);
-            step = IsrChange.of(
-                    partition,
-                    nodeId,
-                    own.get(),
-                    image::isLive,
-                    node -> isGone.test(node) || now - behind.getOrDefault(node, now) > lagTimeNs);
-            if (step instanceof IsrChange.Rest) {
-                step = PreferredLeaderRule.handOver(image, partition, nodeId, own.get(), balanceNow)
-                        .<IsrChange>map(IsrChange.TransferLeadership::new)
-                        .orElse(step);
-            }
-        } else if (isPair && hasFailed(id)) {
-            step = IsrChange.giveWay(image, partition, nodeId);
-        } else {
-            step = IsrChange.alone(
-                    partition,
-                    nodeId,
-                    node -> isGone.test(node) || now - goneSince.getOrDefault(node, now) > lagTimeNs);
+        if (own.isEmpty()) {
+            schedule.notLed(id);
+            return isPair && hasFailed(id)
+                    ? IsrChange.giveWay(image, partition, nodeId)
+                    : IsrChange.alone(partition, nodeId, isGone.or(node -> schedule.isLongGone(node, now)));
         }
-        return switch (step) {
-            case IsrChange.Rest rest -> Optional.empty();
-            case IsrChange.TransferLeadership(int node) -> {
-                handOver(topic, partition, id, node);
-                yield Optional.empty();
-            }
-            case IsrChange.Change change ->
-                Optional.of(new MembersChange(
-                        topic.id(),
-                        partition.partition(),
-                        partition.members().generation(),
-                        change.kind(),
-                        change.nodes()));
-        };
+        IsrChange step = IsrChange.of(
+                partition, nodeId, own.get(), image::isLive, isGone.or(schedule.lagging(id, own.get(), now)));
+        return step instanceof IsrChange.Rest
+                ? PreferredLeaderRule.handOver(image, partition, nodeId, own.get(), balanceNow)
+                        .<IsrChange>map(IsrChange.TransferLeadership::new)
+                        .orElse(step)
+                : step;
     }
 
     private boolean hasFailed(UUID id) {
@@ -160,24 +189,13 @@ final class IsrController {
                 .isPresent();
     }
 
-    private Map<Integer, Long> behind(UUID id, LedPartition led, long now) {
-        Map<Integer, Long> behind = behindSince.computeIfAbsent(id, partition -> new HashMap<>());
-        led.followers().keySet().forEach(node -> {
-            if (led.keepsUp(node)) {
-                behind.remove(node);
-            } else {
-                behind.putIfAbsent(node, now);
-            }
-        });
-        return behind;
-    }
-
-    private void handOver(TopicInfo topic, PartitionInfo partition, UUID id, int node) {
-        if (handedOver.add(id)) {
+    private void transfer(TopicInfo topic, PartitionInfo partition, UUID id, int node) {
+        if (transferring.add(id)) {
             LOG.info("{}-{}: transfers the leadership to node {}", topic.name(), partition.partition(), node);
             // The calling thread may have to carry out other steps of the replica, which read its files.
             Thread.startVirtualThread(() -> host.handOver(id, node).whenComplete((done, error) -> {
-                handedOver.remove(id);
+                transferring.remove(id);
+                ended.add(id);
                 if (error != null) {
                     LOG.info("{}-{}: not transferred yet: {}", topic.name(), partition.partition(), error.toString());
                 }
@@ -185,17 +203,20 @@ final class IsrController {
         }
     }
 
-    private void propose(List<MembersChange> changes) {
-        if (changes.isEmpty() || proposing) {
+    private void propose(Map<UUID, MembersChange> changes) {
+        if (changes.isEmpty()) {
             return;
         }
         proposing = true;
-        changes.forEach(change -> LOG.debug("{}", change));
-        quorum.propose(new MetadataCommand.ChangeMembers(List.copyOf(changes))).whenComplete((result, error) -> {
-            proposing = false;
-            if (error != null) {
-                LOG.info("members of {} partitions cannot be changed yet: {}", changes.size(), error.toString());
-            }
-        });
+        changes.values().forEach(change -> LOG.debug("{}", change));
+        quorum.propose(new MetadataCommand.ChangeMembers(List.copyOf(changes.values())))
+                .whenComplete((result, error) -> {
+                    ended.addAll(changes.keySet());
+                    proposing = false;
+                    if (error != null) {
+                        LOG.info(
+                                "members of {} partitions cannot be changed yet: {}", changes.size(), error.toString());
+                    }
+                });
     }
 }

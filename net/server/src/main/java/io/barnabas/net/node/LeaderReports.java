@@ -9,18 +9,18 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.ElectedLeader;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
-import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.metadata.rules.image.TopicInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +32,11 @@ import org.slf4j.LoggerFactory;
 final class LeaderReports {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderReports.class);
-    private static final int MAX_REPORTED_AT_ONCE = 1000;
+
+    /** About 300 KB in one entry of the metadata log. */
+    static final int MAX_REPORTED_AT_ONCE = 10_000;
+
+    private static final Duration SWEEP_EVERY = Duration.ofSeconds(30);
     private static final long RETRY_MS = 200;
 
     /**
@@ -41,17 +45,26 @@ final class LeaderReports {
      */
     private static final long REPORT_EVERY_MS = 20;
 
+    /** After a report of this many elections, more are likely to follow, and the next report waits longer for them. */
+    private static final int MANY = 200;
+
+    private static final long MANY_EVERY_MS = 250;
+
     private final int nodeId;
     private final MetadataQuorum quorum;
     private final PartitionHost host;
     private final ScheduledExecutorService control;
-    private final Map<UUID, Election> pending = new LinkedHashMap<>();
+    /** Elected replicas that the control thread has not seen yet; added by other threads. */
+    private final Queue<PartitionReplica> elected = new ConcurrentLinkedQueue<>();
+
+    private final AtomicBoolean takeScheduled = new AtomicBoolean();
+    /** The epochs of the elections to report, by partition. */
+    private final Map<UUID, Integer> pending = new LinkedHashMap<>();
+
     private boolean inFlight;
-    private long sentNs = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(REPORT_EVERY_MS);
+    private long nextReportNs = System.nanoTime();
     private boolean sendScheduled;
     private boolean stopped;
-
-    private record Election(String topic, int epoch) {}
 
     LeaderReports(int nodeId, MetadataQuorum quorum, PartitionHost host, ScheduledExecutorService control) {
         this.nodeId = nodeId;
@@ -60,13 +73,10 @@ final class LeaderReports {
         this.control = control;
     }
 
-    /** Starts to report elections. The returned duty finds earlier ones, whose reports were lost. */
-    Duty start(Duration sweepInterval) {
-        host.onElected(replica -> control.execute(() -> {
-            note(replica);
-            send();
-        }));
-        return new Duty("looking for elections to report", sweepInterval, this::sweep);
+    /** Starts to report elections. The returned duty finds earlier and missed ones; it may run on any thread. */
+    Duty start() {
+        host.onElected(this::note);
+        return new Duty("looking for elections to report", SWEEP_EVERY, this::sweep);
     }
 
     /** Stops reporting. */
@@ -75,27 +85,50 @@ final class LeaderReports {
     }
 
     private void sweep() {
-        host.replicas().forEach(this::note);
-        send();
+        MetadataImage image = quorum.image();
+        for (PartitionReplica replica : host.replicas()) {
+            Leadership leadership = replica.leadership();
+            if (leadership.local() && !shows(image, replica.partitionId(), leadership.epoch())) {
+                note(replica);
+            }
+        }
+    }
+
+    private static boolean shows(MetadataImage image, UUID partitionId, int epoch) {
+        return image.partitionOf(partitionId)
+                .filter(partition -> partition.leaderEpoch() >= epoch)
+                .isPresent();
     }
 
     private void note(PartitionReplica replica) {
-        Leadership leadership = replica.leadership();
-        if (leadership.local()) {
-            pending.put(replica.partitionId(), new Election(replica.topic(), leadership.epoch()));
+        elected.add(replica);
+        if (takeScheduled.compareAndSet(false, true)) {
+            control.execute(this::send);
         }
     }
 
+    private void takeElected() {
+        takeScheduled.set(false);
+        for (PartitionReplica replica = elected.poll(); replica != null; replica = elected.poll()) {
+            Leadership leadership = replica.leadership();
+            if (leadership.local()) {
+                pending.put(replica.partitionId(), leadership.epoch());
+            }
+        }
+    }
+
+    /** Sends a report when it is time to. Until then, further elections do not wake the control thread. */
     private void send() {
-        if (stopped || inFlight || pending.isEmpty()) {
+        if (stopped || inFlight) {
             return;
         }
-        long sinceLastMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNs);
-        if (sinceLastMs < REPORT_EVERY_MS) {
-            sendAfter(REPORT_EVERY_MS - sinceLastMs);
+        long waitNs = nextReportNs - System.nanoTime();
+        if (waitNs > 0) {
+            sendAfter(Math.ceilDiv(waitNs, TimeUnit.MILLISECONDS.toNanos(1)));
             return;
         }
-        Map<UUID, Election> sent = new LinkedHashMap<>();
+        takeElected();
+        Map<UUID, Integer> sent = new LinkedHashMap<>();
         List<ElectedLeader> leaders = collect(quorum.image(), sent);
         if (leaders.isEmpty()) {
             if (!pending.isEmpty()) {
@@ -104,44 +137,34 @@ final class LeaderReports {
             return;
         }
         inFlight = true;
-        sentNs = System.nanoTime();
+        boolean moreWillCome = leaders.size() >= MANY && leaders.size() < MAX_REPORTED_AT_ONCE;
+        nextReportNs =
+                System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(moreWillCome ? MANY_EVERY_MS : REPORT_EVERY_MS);
         quorum.propose(new MetadataCommand.LeadersElected(leaders))
                 .whenCompleteAsync((result, error) -> answered(sent, result, error), control);
     }
 
-    private List<ElectedLeader> collect(MetadataImage image, Map<UUID, Election> sent) {
+    private List<ElectedLeader> collect(MetadataImage image, Map<UUID, Integer> sent) {
         List<ElectedLeader> leaders = new ArrayList<>();
-        Iterator<Map.Entry<UUID, Election>> elections = pending.entrySet().iterator();
+        Iterator<Map.Entry<UUID, Integer>> elections = pending.entrySet().iterator();
         while (elections.hasNext() && leaders.size() < MAX_REPORTED_AT_ONCE) {
-            Map.Entry<UUID, Election> election = elections.next();
+            Map.Entry<UUID, Integer> election = elections.next();
             UUID partitionId = election.getKey();
-            if (host.replica(partitionId).isEmpty()) {
+            int epoch = election.getValue();
+            if (host.replica(partitionId).isEmpty() || shows(image, partitionId, epoch)) {
                 elections.remove();
                 continue;
             }
-            // The image does not show the topic yet, or never will again; then the replica is removed.
-            Optional<TopicInfo> topic = image.topic(election.getValue().topic())
-                    .filter(known -> PartitionIds.belongs(partitionId, known.id()));
-            if (topic.isEmpty()) {
-                continue;
-            }
-            int partition = PartitionIds.partition(partitionId);
-            int epoch = election.getValue().epoch();
-            Optional<PartitionInfo> shown = partition < topic.get().partitions().size()
-                    ? Optional.of(topic.get().partitions().get(partition))
-                    : Optional.empty();
-            boolean known = shown.filter(info -> info.leaderEpoch() >= epoch).isPresent();
-            if (known) {
-                elections.remove();
-                continue;
-            }
-            leaders.add(new ElectedLeader(topic.get().id(), partition, nodeId, epoch));
-            sent.put(partitionId, election.getValue());
+            // Without the topic, the image does not show it yet, or never will again; then the replica is removed.
+            image.topicOf(partitionId).ifPresent(topic -> {
+                leaders.add(new ElectedLeader(topic.id(), PartitionIds.partition(partitionId), nodeId, epoch));
+                sent.put(partitionId, epoch);
+            });
         }
         return leaders;
     }
 
-    private void answered(Map<UUID, Election> sent, CommandResult result, Throwable error) {
+    private void answered(Map<UUID, Integer> sent, CommandResult result, Throwable error) {
         inFlight = false;
         if (error != null) {
             LOG.debug("a report of {} elections got no answer and is sent again", sent.size(), error);
@@ -151,6 +174,7 @@ final class LeaderReports {
         if (result instanceof CommandResult.Refused refused) {
             LOG.warn("the metadata quorum refuses a report of elections: {}", refused.message());
         }
+        // A report that the image does not show is left to the sweep, as repeating it at once would not help.
         sent.forEach(pending::remove);
         send();
     }

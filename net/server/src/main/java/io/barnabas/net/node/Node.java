@@ -76,7 +76,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -175,7 +174,7 @@ public final class Node implements AutoCloseable {
 
         DataDirectories directories = DataDirectories.open(config);
         stopSteps.add("the data directories", directories::close);
-        ScheduledThreadPoolExecutor control = startControlThread();
+        ScheduledThreadPoolExecutor control = startDutyThread("node-control");
         requireFreePorts();
         EncryptedListeners encrypted = new EncryptedListeners(config);
         stopSteps.add("the certificates", encrypted::close);
@@ -243,13 +242,13 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /** Starts the thread of the node's periodic duties, which must not touch disks. */
-    private ScheduledThreadPoolExecutor startControlThread() throws NodeStartException {
-        ScheduledThreadPoolExecutor control = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().daemon().name("node-control").factory());
-        control.setRemoveOnCancelPolicy(true);
-        stopSteps.add("the control thread", control::shutdownNow);
-        return control;
+    /** Starts a thread for periodic duties, which must not touch disks. */
+    private ScheduledThreadPoolExecutor startDutyThread(String name) throws NodeStartException {
+        ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().daemon().name(name).factory());
+        thread.setRemoveOnCancelPolicy(true);
+        stopSteps.add("the thread " + name, thread::shutdownNow);
+        return thread;
     }
 
     /**
@@ -362,9 +361,7 @@ public final class Node implements AutoCloseable {
 
     /** Proposes that this node's replica of a partition begins anew, since its files are lost or damaged. */
     private CompletableFuture<Void> renew(MetadataQuorum quorum, UUID partition) {
-        Optional<TopicInfo> topic = quorum.image().topics().values().stream()
-                .filter(known -> PartitionIds.belongs(partition, known.id()))
-                .findFirst();
+        Optional<TopicInfo> topic = quorum.image().topicOf(partition);
         if (topic.isEmpty()) {
             return CompletableFuture.failedFuture(new IOException("its topic is gone"));
         }
@@ -440,7 +437,7 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /** Starts the background tasks of a registered node: the reconciler, and the duties on the control thread. */
+    /** Starts the background tasks of a registered node: the reconciler and the duties. */
     private void startDuties(
             MetadataQuorum quorum,
             PartitionHost host,
@@ -463,16 +460,19 @@ public final class Node implements AutoCloseable {
                 quorum,
                 host,
                 config.leaderBalance(),
-                config.log().lagTime());
-        List<ScheduledFuture<?>> duties = Stream.of(
-                        reports.start(config.heartbeatInterval()),
-                        new CaughtUpReport(config.nodeId(), incarnation, quorum, host, control).duty(),
-                        readiness.duty(),
-                        topics.duty(),
-                        ClientSecurity.tokenExpiry(config, quorum),
-                        isr.duty())
-                .<ScheduledFuture<?>>map(duty -> duty.repeatOn(control))
-                .toList();
+                config.log().lagTime(),
+                System::nanoTime);
+        // The work of these duties grows with the number of partitions, and must not delay heartbeats.
+        ScheduledThreadPoolExecutor partitions = startDutyThread("partition-duties");
+        List<ScheduledFuture<?>> duties = List.of(
+                reports.start().repeatOn(partitions),
+                new CaughtUpReport(config.nodeId(), incarnation, quorum, host, partitions)
+                        .duty()
+                        .repeatOn(partitions),
+                readiness.duty().repeatOn(partitions),
+                isr.duty().repeatOn(partitions),
+                topics.duty().repeatOn(control),
+                ClientSecurity.tokenExpiry(config, quorum).repeatOn(control));
         stopSteps.add("the duties", () -> duties.forEach(duty -> duty.cancel(false)));
     }
 

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.health.LocalDisks;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.node.rules.PendingPartitions;
 import io.barnabas.net.node.rules.ReadinessRule;
 import io.barnabas.net.node.rules.ReadinessRule.Progress;
 import java.time.Duration;
@@ -23,9 +24,10 @@ final class Readiness {
 
     private final Broker broker;
     private final PartitionHost host;
-    /** Belongs to the control thread. */
+    /** Belongs to the thread of the duty. */
     private final ReadinessRule rule;
 
+    private long checkedNs = System.nanoTime();
     private volatile Optional<String> catchingUp = Optional.of("the node's replicas are not in sync yet");
 
     Readiness(Broker broker, PartitionHost host) {
@@ -40,13 +42,17 @@ final class Readiness {
     }
 
     private void check() {
+        long now = System.nanoTime();
+        if (now - checkedNs < rule.pauseNs()) {
+            return;
+        }
+        checkedNs = now;
         MetadataImage image = broker.quorum().image();
-        List<String> awaited = rule.awaited(image, id -> progress(image, id), System.nanoTime());
+        List<String> awaited = rule.awaited(image, id -> progress(image, id), now);
         catchingUp = awaited.isEmpty()
                 ? Optional.empty()
-                : Optional.of("the node's replicas are not in sync yet: "
-                        + String.join(", ", awaited.subList(0, Math.min(awaited.size(), MOST_NAMED)))
-                        + (awaited.size() > MOST_NAMED ? " and " + (awaited.size() - MOST_NAMED) + " more" : ""));
+                : Optional.of(
+                        "the node's replicas are not in sync yet: " + PendingPartitions.summary(awaited, MOST_NAMED));
     }
 
     private Progress progress(MetadataImage image, UUID id) {

@@ -5,16 +5,18 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.image.ImageDiff;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.PartitionIds;
+import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.net.node.rules.ReconcilePlan;
 import io.barnabas.net.node.rules.ReconcilePlan.Action;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,20 +32,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this node's replicas match the metadata. Plans against the newest image, takes several steps at a time but never two
- * for one partition, and plans again when an image came meanwhile or a step failed. All state belongs to one thread.
+ * Makes this node's replicas match the metadata. Plans for the partitions that differ between the last image and the newest, and
+ * for those whose step has failed; a slow sweep plans for all. Takes several steps at a time, but never two for one partition.
+ * All state belongs to one thread.
  */
 final class Reconciler implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
-    private static final int STEPS_AT_ONCE = 1_000;
+    private static final int STEPS_AT_ONCE = 5_000;
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    /**
-     * The shortest time between two plans. Each looks at every partition, and elections alone make many images while a node
-     * has many partitions.
-     */
+    private static final Duration SWEEP_EVERY = Duration.ofMinutes(2);
+
+    /** The shortest time between two plans. Each compares all topics, and elections alone make many images. */
     private static final Duration PLAN_EVERY = Duration.ofMillis(100);
 
     private final int nodeId;
@@ -53,14 +55,24 @@ final class Reconciler implements AutoCloseable {
     private final Function<MetadataImage, DynamicConfig> configs;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("reconciler").factory());
-    private final AtomicReference<MetadataImage> newest = new AtomicReference<>();
+    private final AtomicBoolean planScheduled = new AtomicBoolean();
     private final Map<UUID, PartitionSpec> told = new HashMap<>();
+    private final SequencedMap<UUID, Action> steps = new LinkedHashMap<>();
+    /** Partitions with a step under way. */
     private final Set<UUID> busy = new HashSet<>();
-    private final Deque<Action> steps = new ArrayDeque<>();
+    /** The busy partitions that need a new plan when their step is done. */
+    private final Set<UUID> outdated = new HashSet<>();
+    /** Partitions for the next plan, whether the image changes them or not. */
+    private final Set<UUID> due = new LinkedHashSet<>();
+    /** Partitions whose step has failed, until it is time to try again. */
+    private final Set<UUID> failed = new HashSet<>();
+
+    private volatile MetadataImage newest = MetadataImage.EMPTY;
+    /** The image of the last plan. */
     private MetadataImage image = MetadataImage.EMPTY;
-    private boolean planAgain;
-    private boolean planScheduled;
-    private long plannedNs = System.nanoTime() - PLAN_EVERY.toNanos();
+
+    private boolean planAll = true;
+    private volatile long plannedNs = System.nanoTime() - PLAN_EVERY.toNanos();
     private MetadataQuorum.@Nullable Subscription subscription;
 
     Reconciler(
@@ -79,70 +91,79 @@ final class Reconciler implements AutoCloseable {
     /** Subscribes to the quorum's images. */
     void start(MetadataQuorum quorum) {
         subscription = quorum.subscribe(this::offer);
+        Runnable sweep = () -> {
+            planAll = true;
+            planSoon();
+        };
+        thread.scheduleWithFixedDelay(sweep, SWEEP_EVERY.toMillis(), SWEEP_EVERY.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Takes a new image. Older ones that were not looked at yet are skipped, since the newest is complete. */
     private void offer(MetadataImage next) {
-        if (newest.getAndSet(next) == null) {
-            run(() -> {
-                MetadataImage latest = newest.getAndSet(null);
-                boolean same = image.topics() == latest.topics()
-                        && image.nodes() == latest.nodes()
-                        && image.configs() == latest.configs();
-                image = latest;
-                if (!same) {
-                    planSoon();
-                }
-            });
+        MetadataImage last = newest;
+        newest = next;
+        if (last.topics() != next.topics() || last.nodes() != next.nodes() || last.configs() != next.configs()) {
+            planSoon();
         }
     }
 
-    /** Plans at once, or a little later when the last plan was a moment ago. */
+    /** Plans at once, or a little later when the last plan was a moment ago. May be called by any thread. */
     private void planSoon() {
-        long wait = PLAN_EVERY.toNanos() - (System.nanoTime() - plannedNs);
-        if (planScheduled) {
-            return;
-        }
-        if (wait <= 0) {
-            plan();
-        } else {
-            planScheduled = true;
-            thread.schedule(() -> guarded(this::plan), wait, TimeUnit.NANOSECONDS);
+        if (planScheduled.compareAndSet(false, true)) {
+            runAfter(PLAN_EVERY.minusNanos(System.nanoTime() - plannedNs), this::plan);
         }
     }
 
     private void plan() {
-        planScheduled = false;
         plannedNs = System.nanoTime();
-        Set<UUID> running = host.replicas().stream()
-                .map(PartitionReplica::partitionId)
-                .collect(Collectors.toCollection(HashSet::new));
+        planScheduled.set(false);
+        MetadataImage latest = newest;
+        planAll |= ReconcilePlan.concernsAll(image, latest, nodeId);
+        if (!planAll) {
+            due.addAll(ImageDiff.partitions(image, latest, PartitionInfo::hasSameReplicas));
+        }
+        image = latest;
         DynamicConfig config = configs.apply(image);
         host.configure(hostConfigs.apply(config));
-        ReconcilePlan plan = ReconcilePlan.of(
-                image, nodeId, incarnation, new ReconcilePlan.Local(running, Map.copyOf(told)), config::log);
-        steps.clear();
-        planAgain = false;
-        for (Action action : plan.actions()) {
-            if (busy.contains(action.partitionId())) {
-                planAgain = true;
-            } else {
-                steps.add(action);
+        for (Action action : (planAll ? planForAll(config) : planForDue(config)).actions()) {
+            if (!busy.contains(action.partitionId())) {
+                steps.put(action.partitionId(), action);
             }
         }
+        planAll = false;
+        due.clear();
         advance();
+    }
+
+    private ReconcilePlan planForAll(DynamicConfig config) {
+        steps.clear();
+        outdated.addAll(busy);
+        Set<UUID> running =
+                host.replicas().stream().map(PartitionReplica::partitionId).collect(Collectors.toSet());
+        return ReconcilePlan.of(image, nodeId, incarnation, new ReconcilePlan.Local(running, told), config::log);
+    }
+
+    private ReconcilePlan planForDue(DynamicConfig config) {
+        Set<UUID> running = new HashSet<>();
+        for (UUID id : due) {
+            steps.remove(id);
+            if (busy.contains(id)) {
+                outdated.add(id);
+            }
+            if (host.replica(id).isPresent()) {
+                running.add(id);
+            }
+        }
+        return ReconcilePlan.of(due, image, nodeId, incarnation, new ReconcilePlan.Local(running, told), config::log);
     }
 
     private void advance() {
         while (busy.size() < STEPS_AT_ONCE && !steps.isEmpty()) {
-            Action action = steps.remove();
+            Action action = steps.pollFirstEntry().getValue();
             busy.add(action.partitionId());
             take(action)
                     .orTimeout(STEP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .whenComplete((done, error) -> run(() -> taken(action, error)));
-        }
-        if (busy.isEmpty() && planAgain) {
-            plan();
+                    .whenComplete((done, error) -> runAfter(Duration.ZERO, () -> taken(action, error)));
         }
     }
 
@@ -159,22 +180,36 @@ final class Reconciler implements AutoCloseable {
     }
 
     private boolean isDeleted(UUID partitionId) {
-        return image.topicNames().keySet().stream().noneMatch(topic -> PartitionIds.belongs(partitionId, topic));
+        return image.topicOf(partitionId).isEmpty();
     }
 
     private void taken(Action action, Throwable error) {
-        busy.remove(action.partitionId());
+        UUID id = action.partitionId();
+        busy.remove(id);
+        if (outdated.remove(id)) {
+            due.add(id);
+            planSoon();
+        }
         if (error != null) {
             LOG.warn("{} failed and is tried again: {}", describe(action), error.toString());
-            thread.schedule(() -> guarded(this::plan), RETRY_AFTER.toMillis(), TimeUnit.MILLISECONDS);
+            if (failed.isEmpty()) {
+                runAfter(RETRY_AFTER, this::retry);
+            }
+            failed.add(id);
         } else {
             switch (action) {
                 case Action.Add add -> told.put(add.partitionId(), add.spec());
                 case Action.Remove remove -> told.remove(remove.partitionId());
             }
-            LOG.debug("{} done", describe(action));
+            LOG.atDebug().log(() -> describe(action) + " done");
         }
         advance();
+    }
+
+    private void retry() {
+        due.addAll(failed);
+        failed.clear();
+        planSoon();
     }
 
     private static String describe(Action action) {
@@ -188,9 +223,9 @@ final class Reconciler implements AutoCloseable {
         return spec.topic() + "-" + spec.partition();
     }
 
-    private void run(Runnable task) {
+    private void runAfter(Duration delay, Runnable task) {
         try {
-            thread.execute(() -> guarded(task));
+            thread.schedule(() -> guarded(task), delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             LOG.debug("closed; an image or a step came late", e);
         }

@@ -112,8 +112,7 @@ public sealed interface IsrChange {
      */
     static IsrChange alone(PartitionInfo partition, int self, IntPredicate isLost) {
         PartitionMembers members = partition.members();
-        boolean mayBeStuck = !members.next().isEmpty() || members.current().size() == 2;
-        if (!mayBeStuck || !members.voters().contains(self)) {
+        if (!mayBeStuck(members) || !members.voters().contains(self)) {
             return new Rest();
         }
         if (!members.next().isEmpty()) {
@@ -125,6 +124,11 @@ public sealed interface IsrChange {
                 .filter(name -> name.node() != self)
                 .allMatch(name -> isRenamed(members, name) || isLost.test(name.node()));
         return isLeft ? new Change(Kind.GO_ALONE, List.of(self)) : new Rest();
+    }
+
+    /** Whether the members may need a change while they have no leader; else only the leader changes them. */
+    static boolean mayBeStuck(PartitionMembers members) {
+        return !members.next().isEmpty() || members.current().size() == 2;
     }
 
     /** Decides for a node whose replica has failed: of two members the other has all records, and goes on alone. */

@@ -1,15 +1,11 @@
 package io.barnabas.net.node.rules;
 
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.metadata.rules.image.TopicInfo;
-import java.util.ArrayList;
+import io.barnabas.net.node.rules.PendingPartitions.State;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -37,10 +33,8 @@ public final class ReadinessRule {
     }
 
     private final int nodeId;
-    /** Replicas that have been in sync at some time: under load each lacks something now and then. */
-    private final Set<UUID> reached = new HashSet<>();
-
     private final Map<UUID, Long> leaderlessSinceNs = new HashMap<>();
+    private PendingPartitions pending = new PendingPartitions(this::isCountedOn);
     private boolean isReady;
 
     public ReadinessRule(int nodeId) {
@@ -52,23 +46,19 @@ public final class ReadinessRule {
         if (isReady) {
             return List.of();
         }
-        List<String> awaited = new ArrayList<>();
-        for (TopicInfo topic : image.topics().values()) {
-            for (PartitionInfo partition : topic.partitions()) {
-                UUID id = PartitionIds.of(topic.id(), partition.partition());
-                if (isCountedOn(partition)
-                        && !reached.contains(id)
-                        && isAwaited(id, partition, progress(image, partition, replicas.apply(id)), nowNs)) {
-                    awaited.add(topic.name() + "-" + partition.partition());
-                }
-            }
-        }
+        List<String> awaited = pending.awaited(
+                image, (id, partition) -> state(id, partition, progress(image, partition, replicas.apply(id)), nowNs));
         if (awaited.isEmpty()) {
             isReady = true;
-            reached.clear();
+            pending = new PendingPartitions(this::isCountedOn);
             leaderlessSinceNs.clear();
         }
         return awaited;
+    }
+
+    /** As {@link PendingPartitions#pauseNs}. */
+    public long pauseNs() {
+        return pending.pauseNs();
     }
 
     /** A replica that a reassignment adds or removes counts only while it votes. */
@@ -83,30 +73,30 @@ public final class ReadinessRule {
 
     /** A replica that hears no leader is behind, and not leaderless, when its partition is online on the other nodes. */
     private Progress progress(MetadataImage image, PartitionInfo partition, Progress own) {
+        if (own != Progress.LEADERLESS) {
+            return own;
+        }
         IntPredicate isLiveOther = node -> node != nodeId && image.isLive(node);
         long others =
                 partition.members().voters().stream().filter(isLiveOther::test).count();
         boolean isOnline = isLiveOther.test(partition.leader())
                 && 2 * others > partition.members().current().size();
-        return own == Progress.LEADERLESS && isOnline ? Progress.BEHIND : own;
+        return isOnline ? Progress.BEHIND : own;
     }
 
-    private boolean isAwaited(UUID id, PartitionInfo partition, Progress progress, long nowNs) {
+    private State state(UUID id, PartitionInfo partition, Progress progress, long nowNs) {
         if (progress != Progress.LEADERLESS) {
             leaderlessSinceNs.remove(id);
         }
         return switch (progress) {
-            case FAILED -> false;
-            case BEHIND -> true;
-            case LEADERLESS -> nowNs - leaderlessSinceNs.computeIfAbsent(id, _ -> nowNs) <= LEADERLESS_NS;
-            case CAUGHT_UP -> {
-                // A replica that was away for long has left the ISR, and is no help until its leader has added it
-                // again.
-                if (votes(partition)) {
-                    reached.add(id);
-                }
-                yield !votes(partition);
-            }
+            case FAILED -> State.SKIPPED;
+            case BEHIND -> State.AWAITED;
+            case LEADERLESS ->
+                nowNs - leaderlessSinceNs.computeIfAbsent(id, _ -> nowNs) <= LEADERLESS_NS
+                        ? State.AWAITED
+                        : State.SKIPPED;
+            // A replica that was away for long has left the ISR, and is no help until its leader has added it again.
+            case CAUGHT_UP -> votes(partition) ? State.DONE : State.AWAITED;
         };
     }
 }

@@ -5,15 +5,16 @@ import io.barnabas.log.replication.rules.Members;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.PartitionIds;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,70 +72,106 @@ public record ReconcilePlan(List<Action> actions) {
      */
     public static ReconcilePlan of(
             MetadataImage image, int nodeId, UUID incarnation, Local local, Function<TopicInfo, LogConfig> configs) {
-        boolean isCurrent = image.node(nodeId)
-                .filter(node -> node.incarnation().equals(incarnation))
-                .isPresent();
-        if (!isCurrent) {
+        Set<UUID> all = new LinkedHashSet<>(
+                image.partitionIds(partition -> partition.replicas().contains(nodeId)));
+        all.addAll(local.running());
+        all.addAll(local.told().keySet());
+        return of(all, image, nodeId, incarnation, local, configs);
+    }
+
+    /** As the plan for all partitions, for some of them; {@code local} has to know only these. */
+    public static ReconcilePlan of(
+            Collection<UUID> partitionIds,
+            MetadataImage image,
+            int nodeId,
+            UUID incarnation,
+            Local local,
+            Function<TopicInfo, LogConfig> configs) {
+        if (!incarnation(image, nodeId).equals(Optional.of(incarnation))) {
             return new ReconcilePlan(List.of());
         }
-        Map<UUID, Optional<PartitionSpec>> wanted = wanted(image, nodeId, configs);
-        List<Action> actions = new ArrayList<>();
-        Set<UUID> present = new HashSet<>(local.running());
-        present.addAll(local.told().keySet());
-        present.removeAll(wanted.keySet());
-        present.forEach(id -> actions.add(new Action.Remove(id)));
-        wanted.forEach((id, replica) -> replica.filter(spec -> !local.running().contains(id)
-                        || !spec.equals(local.told().get(id)))
-                .ifPresent(spec -> actions.add(new Action.Add(spec))));
-        return new ReconcilePlan(actions);
-    }
-
-    /**
-     * The specifications of this node's replicas by partition; empty while the address of another replica's node is not
-     * known.
-     */
-    private static Map<UUID, Optional<PartitionSpec>> wanted(
-            MetadataImage image, int nodeId, Function<TopicInfo, LogConfig> configs) {
-        Map<UUID, Optional<PartitionSpec>> wanted = new LinkedHashMap<>();
-        for (TopicInfo topic : image.topics().values()) {
-            List<PartitionInfo> own = topic.partitions().stream()
-                    .filter(partition -> partition.replicas().contains(nodeId))
-                    .toList();
-            if (!own.isEmpty()) {
-                LogConfig config = configs.apply(topic);
-                own.forEach(partition -> wanted.put(
-                        PartitionIds.of(topic.id(), partition.partition()), spec(image, topic, partition, config)));
+        Specs specs = new Specs(image, configs);
+        List<Action> removals = new ArrayList<>();
+        List<Action> additions = new ArrayList<>();
+        for (UUID id : partitionIds) {
+            Optional<PartitionInfo> own = image.partitionOf(id)
+                    .filter(partition -> partition.replicas().contains(nodeId));
+            boolean runs = local.running().contains(id);
+            PartitionSpec told = local.told().get(id);
+            if (own.isPresent()) {
+                specs.of(id, own.get())
+                        .filter(spec -> !runs || !spec.equals(told))
+                        .ifPresent(spec -> additions.add(new Action.Add(spec)));
+            } else if (runs || told != null) {
+                removals.add(new Action.Remove(id));
             }
         }
-        return wanted;
+        removals.addAll(additions);
+        return new ReconcilePlan(removals);
     }
 
-    private static Optional<PartitionSpec> spec(
-            MetadataImage image, TopicInfo topic, PartitionInfo partition, LogConfig config) {
-        List<PartitionSpec.Peer> peers = partition.replicas().stream()
-                .flatMap(id -> image.node(id).stream())
-                .map(node -> new PartitionSpec.Peer(node.id(), node.partitionAddress()))
-                .toList();
-        PartitionMembers members = partition.members();
-        return peers.size() < partition.replicas().size()
-                ? Optional.empty()
-                : Optional.of(new PartitionSpec(
-                        PartitionIds.of(topic.id(), partition.partition()),
-                        topic.name(),
-                        partition.partition(),
-                        peers,
-                        new Members(
-                                members.generation(),
-                                ids(members.current()),
-                                ids(members.next()),
-                                ids(members.learners())),
-                        members.firstLeader() == PartitionInfo.NO_LEADER
-                                ? OptionalInt.empty()
-                                : OptionalInt.of(members.firstLeader()),
-                        partition.recovery().map(PartitionInfo.Recovery::epoch).orElse(0),
-                        partition.needsRepairFromBucket()
-                                ? config.with(config.tiering().needingRepair())
-                                : config));
+    /** Whether two images differ in something that the plan for any partition may depend on. */
+    public static boolean concernsAll(MetadataImage before, MetadataImage after, int nodeId) {
+        return !incarnation(before, nodeId).equals(incarnation(after, nodeId))
+                || before.featureLevel() != after.featureLevel()
+                || !addresses(before).equals(addresses(after))
+                || !NodeOverrides.ofAll(before).equals(NodeOverrides.ofAll(after))
+                || !NodeOverrides.of(before, nodeId).equals(NodeOverrides.of(after, nodeId));
+    }
+
+    private static Optional<UUID> incarnation(MetadataImage image, int nodeId) {
+        return image.node(nodeId).map(NodeInfo::incarnation);
+    }
+
+    private static Map<Integer, String> addresses(MetadataImage image) {
+        return image.nodes().values().stream().collect(Collectors.toMap(NodeInfo::id, NodeInfo::partitionAddress));
+    }
+
+    /** Makes the specifications of one plan. Their equal parts are shared, since a node keeps one for each replica. */
+    private static final class Specs {
+        private final MetadataImage image;
+        private final Function<TopicInfo, LogConfig> resolve;
+        private final Map<UUID, LogConfig> configs = new HashMap<>();
+        private final Map<List<Integer>, List<PartitionSpec.Peer>> peers = new HashMap<>();
+        private final Map<PartitionMembers, Members> members = new HashMap<>();
+
+        Specs(MetadataImage image, Function<TopicInfo, LogConfig> resolve) {
+            this.image = image;
+            this.resolve = resolve;
+        }
+
+        /** Returns nothing while the address of another replica's node is not known. */
+        Optional<PartitionSpec> of(UUID id, PartitionInfo partition) {
+            List<PartitionSpec.Peer> known = peers.computeIfAbsent(partition.replicas(), this::peers);
+            if (known.size() < partition.replicas().size()) {
+                return Optional.empty();
+            }
+            TopicInfo topic = image.topicOf(id).orElseThrow();
+            LogConfig config = configs.computeIfAbsent(topic.id(), _ -> resolve.apply(topic));
+            int firstLeader = partition.members().firstLeader();
+            return Optional.of(new PartitionSpec(
+                    id,
+                    topic.name(),
+                    partition.partition(),
+                    known,
+                    members.computeIfAbsent(partition.members(), ReconcilePlan::members),
+                    firstLeader == PartitionInfo.NO_LEADER ? OptionalInt.empty() : OptionalInt.of(firstLeader),
+                    partition.recovery().map(PartitionInfo.Recovery::epoch).orElse(0),
+                    partition.needsRepairFromBucket()
+                            ? config.with(config.tiering().needingRepair())
+                            : config));
+        }
+
+        private List<PartitionSpec.Peer> peers(List<Integer> replicas) {
+            return replicas.stream()
+                    .flatMap(id -> image.node(id).stream())
+                    .map(node -> new PartitionSpec.Peer(node.id(), node.partitionAddress()))
+                    .collect(Collectors.toUnmodifiableList());
+        }
+    }
+
+    private static Members members(PartitionMembers members) {
+        return new Members(members.generation(), ids(members.current()), ids(members.next()), ids(members.learners()));
     }
 
     private static Set<ReplicaId> ids(Collection<ReplicaName> names) {

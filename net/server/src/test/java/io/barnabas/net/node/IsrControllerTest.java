@@ -1,0 +1,181 @@
+package io.barnabas.net.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.MetadataCommand.ElectedLeader;
+import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.metadata.rules.image.PartitionIds;
+import io.barnabas.net.kafka.testing.FakeQuorum;
+import io.barnabas.net.node.settings.NodeConfig.LeaderBalance;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Node 1 leads many partitions, and checks only those that need it. The test runs each check, and sets the clock. */
+class IsrControllerTest {
+
+    private static final UUID TOPIC = new UUID(2, 2);
+    private static final UUID ONE = PartitionIds.of(TOPIC, 7);
+    private static final Duration LAG_TIME = Duration.ofSeconds(10);
+    private static final Duration BALANCE_EVERY = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private final FakeQuorum quorum = new FakeQuorum();
+    private final CountingHost host = new CountingHost(quorum);
+    private long nowNs;
+    private final Duty duty =
+            new IsrController(1, quorum, host, new LeaderBalance(true, BALANCE_EVERY), LAG_TIME, () -> nowNs).duty();
+
+    private void lead(int partitions, Integer... replicas) {
+        quorum.apply(new MetadataCommand.CreateTopic(
+                TOPIC, "orders", -1, -1, Collections.nCopies(partitions, List.of(replicas)), Map.of()));
+        quorum.apply(new MetadataCommand.LeadersElected(IntStream.range(0, partitions)
+                .mapToObj(number -> new ElectedLeader(TOPIC, number, 1, 0))
+                .toList()));
+        run(duty.pause());
+        host.lookups.set(0);
+    }
+
+    private void run(Duration time) {
+        for (long left = time.dividedBy(duty.pause()); left > 0; left--) {
+            nowNs += duty.pause().toNanos();
+            duty.step().run();
+        }
+    }
+
+    private Set<Integer> voters(UUID id) {
+        return quorum.image().partitionOf(id).orElseThrow().members().voters();
+    }
+
+    private int withVoters(Integer... nodes) {
+        return quorum.image()
+                .partitionIds(partition -> partition.members().voters().equals(Set.of(nodes)))
+                .size();
+    }
+
+    @Test
+    void idlePartitionsAreNotChecked() {
+        lead(1_000, 1, 2, 3);
+        run(Duration.ofSeconds(50));
+        assertThat(host.lookups).hasValue(0);
+
+        host.changed.add(ONE);
+        run(Duration.ofSeconds(5));
+        assertThat(host.lookups).as("at the change, and once more").hasValue(2);
+    }
+
+    @Test
+    void aSlowFollowerLeavesAfterTheLagTimeAndJoinsWhenItKeepsUp() {
+        lead(1_000, 1, 2, 3);
+        host.slow.put(ONE, 3);
+        host.changed.add(ONE);
+        run(LAG_TIME);
+        assertThat(voters(ONE)).containsExactlyInAnyOrder(1, 2, 3);
+
+        run(Duration.ofSeconds(2));
+        assertThat(voters(ONE)).containsExactlyInAnyOrder(1, 2);
+
+        host.slow.clear();
+        host.changed.add(ONE);
+        run(Duration.ofSeconds(1));
+        assertThat(withVoters(1, 2, 3)).isEqualTo(1_000);
+        assertThat(host.lookups).hasValueLessThan(15);
+    }
+
+    @Test
+    void theSweepFindsAFollowerWhoseEventWasMissed() {
+        lead(10, 1, 2, 3);
+        host.slow.put(ONE, 3);
+
+        run(Duration.ofSeconds(62).plus(LAG_TIME));
+
+        assertThat(voters(ONE)).containsExactlyInAnyOrder(1, 2);
+    }
+
+    @Test
+    void aSilentNodeLeavesAllPartitionsInAFewEntries() {
+        int partitions = IsrController.MOST_CHANGES_AT_ONCE + 500;
+        lead(partitions, 1, 2, 3);
+        long index = quorum.image().index();
+        host.silent.add(3);
+        run(LAG_TIME);
+        assertThat(host.lookups)
+                .as("one check of each, and none during the lag time")
+                .hasValue(partitions);
+
+        run(Duration.ofSeconds(3));
+        assertThat(withVoters(1, 2)).isEqualTo(partitions);
+        assertThat(quorum.image().index() - index).isBetween(3L, 4L);
+
+        host.lookups.set(0);
+        run(LAG_TIME.multipliedBy(2));
+        assertThat(host.lookups).as("no checks while the node stays away").hasValue(0);
+    }
+
+    @Test
+    void aChangeIsProposedAgainUntilTheQuorumAnswers() {
+        lead(10, 1, 2, 3);
+        quorum.available(false);
+        host.silent.add(3);
+        run(LAG_TIME.plusSeconds(2));
+        assertThat(withVoters(1, 2)).isZero();
+
+        quorum.available(true);
+        run(Duration.ofSeconds(1));
+        assertThat(withVoters(1, 2)).isEqualTo(10);
+    }
+
+    @Test
+    void theFollowerOfAPairGoesOnAloneWhenItsLeaderIsFenced() {
+        quorum.apply(new MetadataCommand.CreateTopic(TOPIC, "orders", -1, -1, List.of(List.of(2, 1)), Map.of()));
+        run(Duration.ofSeconds(1));
+
+        quorum.apply(new MetadataCommand.FenceNode(
+                2, quorum.image().node(2).orElseThrow().epoch()));
+        run(duty.pause());
+
+        assertThat(withVoters(1)).isEqualTo(1);
+    }
+
+    @Test
+    void leadershipReturnsToPreferredReplicasALimitedNumberAtATime() {
+        int partitions = IsrController.MOST_TRANSFERS_AT_ONCE + 10;
+        lead(partitions, 2, 1, 3);
+        run(BALANCE_EVERY.plusSeconds(2));
+        await().atMost(TIMEOUT).until(() -> host.transfers.size() == IsrController.MOST_TRANSFERS_AT_ONCE);
+        assertThat(host.lookups).hasValue(IsrController.MOST_TRANSFERS_AT_ONCE);
+
+        host.transfers.values().forEach(done -> done.complete(null));
+
+        awaitTransfers(partitions);
+    }
+
+    @Test
+    void aDrainedNodeRepeatsATransferThatFailed() {
+        lead(1, 1, 2, 3);
+        quorum.apply(new MetadataCommand.AlterConfigs(
+                new ConfigResource.Node(1), Map.of(NodeOverrides.DRAINED, "true"), List.of()));
+        awaitTransfers(1);
+
+        host.transfers.remove(PartitionIds.of(TOPIC, 0)).completeExceptionally(new IOException("too slow"));
+
+        awaitTransfers(1);
+    }
+
+    /** The clock stands still, so that no sweep helps. */
+    private void awaitTransfers(int count) {
+        await().atMost(TIMEOUT).pollInSameThread().until(() -> {
+            duty.step().run();
+            return host.transfers.size() == count;
+        });
+    }
+}
