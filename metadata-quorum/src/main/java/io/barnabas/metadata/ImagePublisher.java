@@ -33,16 +33,20 @@ final class ImagePublisher implements AutoCloseable {
     private final List<Consumer<MetadataImage>> subscribers = new CopyOnWriteArrayList<>();
     private final NavigableMap<Long, CompletableFuture<Void>> waiting = new TreeMap<>();
     private long appliedIndex = -1;
+    /** The newest image that was handed to the publisher's thread. */
+    private volatile MetadataImage offered = MetadataImage.EMPTY;
     /** The newest image that the subscribers have; used by the publisher's thread only. */
     private MetadataImage published = MetadataImage.EMPTY;
 
+    /** Called by one thread at a time. Most entries hold records of groups, and leave the image as it is. */
     void publish(MetadataImage image, long index) {
-        thread.execute(() -> {
-            if (image != published) {
+        if (image != offered) {
+            offered = image;
+            thread.execute(() -> {
                 published = image;
                 subscribers.forEach(subscriber -> tell(subscriber, image));
-            }
-        });
+            });
+        }
         List<CompletableFuture<Void>> due;
         synchronized (waiting) {
             appliedIndex = Math.max(appliedIndex, index);
