@@ -157,10 +157,11 @@ public final class PeerRequests implements Peers {
                             () -> handler.handle(context, request), loops.longWork())
                     .thenCompose(CompletionStage::toCompletableFuture);
             ChangeLog.follow(context, request, response);
-            return response.thenApply(done -> {
+            // The response may complete on an event loop, which must not wait for records to be read from a disk.
+            return response.thenApplyAsync(done -> {
                 SliceRecords.load(done);
                 return MessageUtil.toByteBufferAccessor(done, version).buffer();
-            });
+            }, loops.longWork());
         }
 
         /** Parses an address; a name is never looked up. */
