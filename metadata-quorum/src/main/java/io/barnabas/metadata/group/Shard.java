@@ -251,6 +251,11 @@ final class Shard {
         }
     }
 
+    /** Whether an answer or the markers of a transaction wait until records are committed. */
+    boolean isAwaited() {
+        return !waiting.isEmpty();
+    }
+
     boolean hasUnsent() {
         return !unsent.isEmpty();
     }

@@ -156,8 +156,31 @@ class ShardTest {
         assertThat(shard.hasUnsent()).isFalse();
         endings.values().forEach(told -> told.complete(null));
         later.forEach(Runnable::run);
+        assertThat(shard.isAwaited()).isTrue();
         sendAndCommit();
         assertThat(add).isCompletedWithValue(new TransactionResponse.Partitions(Set.of()));
+    }
+
+    @Test
+    void theRecordThatCompletesATransactionSharesTheRoundOfTheNextOne() {
+        load();
+        ask(new TransactionRequest.Begin("t", 1_000, Optional.empty()));
+        Producer first = new Producer(5, (short) 0);
+        Set<TransactionPartition> partitions = Set.of(new TransactionPartition(new UUID(7, 7), 0));
+        ask(new TransactionRequest.AddPartitions("t", first, partitions, false));
+        ask(new TransactionRequest.End("t", first, true, true));
+        sendAndCommit();
+        endings.values().forEach(told -> told.complete(null));
+        later.forEach(Runnable::run);
+        assertThat(shard.hasUnsent()).isTrue();
+        assertThat(shard.isAwaited()).isFalse();
+
+        CompletableFuture<TransactionResponse> add =
+                ask(new TransactionRequest.AddPartitions("t", new Producer(5, (short) 1), partitions, false));
+        sendAndCommit();
+
+        assertThat(add).isCompletedWithValue(new TransactionResponse.Partitions(Set.of()));
+        assertThat(shard.hasUnsent()).isFalse();
     }
 
     @Test
