@@ -70,6 +70,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     private final RaftPeerId peerId;
     private final ImagePublisher publisher = new ImagePublisher();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final CommitIndexEntries commitIndexEntries = new CommitIndexEntries();
     private final MetadataStateMachine stateMachine;
     private final LeaderDuties duties;
     private final RaftServer server;
@@ -118,6 +119,8 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         RaftProperties raft = new RaftProperties(config.raft());
         RaftServerConfigKeys.setStorageDir(raft, List.of(config.storage().toFile()));
         RaftClientConfigKeys.Rpc.setRequestTimeout(raft, RPC_TIMEOUT);
+        // CommitIndexEntries appends those that are needed.
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(raft, false);
         // The cache must keep the result of a first attempt for as long as a repeat may come.
         RaftServerConfigKeys.RetryCache.setExpiryTime(
                 raft, TimeDuration.valueOf(2 * config.proposalTimeout().toMillis(), TimeUnit.MILLISECONDS));
@@ -254,6 +257,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         try {
             quorum.server.start();
             quorum.duties.start();
+            quorum.subscribe(image -> quorum.onThreadOfItsOwn(Executors.callable(quorum::recordCommitIndex)));
             quorum.threads.execute(quorum.isMember() ? quorum.admission::resume : quorum.admission::begin);
             return quorum;
         } catch (IOException | RuntimeException e) {
@@ -314,6 +318,15 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
 
     RaftServer.Division division() throws IOException {
         return server.getDivision(GROUP_ID);
+    }
+
+    private void recordCommitIndex() {
+        try {
+            commitIndexEntries.cover(division(), image().index());
+        } catch (IOException | RuntimeException e) {
+            // The node is not a member yet, or stops. Ratis reports a failure of the log itself.
+            LOG.debug("the commit index was not appended to the metadata log", e);
+        }
     }
 
     @Override
@@ -559,6 +572,8 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
             if (!division.getInfo().isLeader()) {
                 return CompletableFuture.completedFuture(null);
             }
+            // An entry that came during the transfer would cost the successor its election.
+            recordCommitIndex();
             // A named successor stands for election at once; stepping down without one costs an election timeout. When
             // no other voter answers, as when a whole cluster stops, there is no successor to wait for.
             long heardSince = System.currentTimeMillis() - RESIGN_TIMEOUT_MS;

@@ -116,7 +116,8 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             if (shards.get(shard.number()) == shard) {
                 inShard(shard, step);
                 // The record that completes a transaction is seldom awaited. It then goes with the next proposal, at
-                // the latest at the next tick, and the producer's next transaction need not wait for a round of its own.
+                // the latest at the next tick, and the producer's next transaction need not wait for a round of its
+                // own.
                 if (shard.isAwaited()) {
                     propose();
                 }

@@ -158,10 +158,12 @@ public final class PeerRequests implements Peers {
                     .thenCompose(CompletionStage::toCompletableFuture);
             ChangeLog.follow(context, request, response);
             // The response may complete on an event loop, which must not wait for records to be read from a disk.
-            return response.thenApplyAsync(done -> {
-                SliceRecords.load(done);
-                return MessageUtil.toByteBufferAccessor(done, version).buffer();
-            }, loops.longWork());
+            return response.thenApplyAsync(
+                    done -> {
+                        SliceRecords.load(done);
+                        return MessageUtil.toByteBufferAccessor(done, version).buffer();
+                    },
+                    loops.longWork());
         }
 
         /** Parses an address; a name is never looked up. */

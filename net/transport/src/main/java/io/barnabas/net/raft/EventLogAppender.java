@@ -58,6 +58,9 @@ final class EventLogAppender extends LogAppenderBase {
     private final AtomicBoolean draining = new AtomicBoolean();
     private final Map<Long, Timestamp> heartbeats = new ConcurrentHashMap<>();
 
+    /** The commit index for which a heartbeat was last requested. */
+    private final AtomicLong announcedCommit = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
+
     private final SendWindow window;
     private volatile boolean paused;
 
@@ -113,11 +116,20 @@ final class EventLogAppender extends LogAppenderBase {
         return !window.isEmpty();
     }
 
-    /** Ratis also calls this for each commit, here and at any follower; then there is mostly nothing to send. */
+    /**
+     * Sends new entries, and a heartbeat when more of the follower's entries are committed: the follower's node may be
+     * waiting to apply its own proposal. If that heartbeat is lost, the next one that is due has the commit index too. Ratis
+     * calls this for each new entry and for each commit, here and at any follower.
+     */
     @Override
     public void notifyLogAppender() {
         if (hasAppendEntries()) {
             drainSoon();
+        }
+        long committed =
+                Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
+        if (announcedCommit.getAndAccumulate(committed, Math::max) < committed) {
+            sendHeartbeat();
         }
     }
 
@@ -248,7 +260,9 @@ final class EventLogAppender extends LogAppenderBase {
         resetHeartbeatTrigger();
         try {
             long next = getFollower().getNextIndex();
-            TermIndex previous = window.isEmpty() && !snapshots.isUnderWay() ? getPrevious(next) : null;
+            // The follower commits no further than this entry. Entries in flight may arrive after the heartbeat.
+            long afterPrevious = window.isEmpty() ? next : getFollower().getMatchIndex() + 1;
+            TermIndex previous = snapshots.isUnderWay() ? null : getPrevious(afterPrevious);
             long callId = callIds.getAndIncrement();
             AppendEntriesRequestProto request =
                     getLeaderState().newAppendEntriesRequestProto(getFollower(), List.of(), previous, callId);

@@ -98,13 +98,17 @@ final class LocalServers implements AutoCloseable {
     }
 
     static RaftTransportConfig config(String id, int port, Optional<RaftTls> tls) {
+        return config(id, port, tls, Duration.ofSeconds(3));
+    }
+
+    static RaftTransportConfig config(String id, int port, Optional<RaftTls> tls, Duration requestTimeout) {
         return new RaftTransportConfig(
                 CLUSTER,
                 id,
                 ServerKind.PARTITIONS,
                 "127.0.0.1",
                 port,
-                Duration.ofSeconds(3),
+                requestTimeout,
                 new Window(16, 1 << 20, 64 << 10),
                 new FrameMemory("tests", 64 << 20, 4 << 20),
                 4 << 20,

@@ -55,8 +55,6 @@ public final class RaftSettings {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(raft, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(raft, METADATA_SNAPSHOT_EVERY);
         Log.Appender.setSnapshotChunkSizeMax(raft, SizeInBytes.valueOf("1MB"));
-        // Followers learn at once what is committed, not with the next heartbeat: their own proposals wait for that.
-        Log.setLogMetadataEnabled(raft, true);
         // Group commits make large entries; followers that are not far behind need few segments.
         cacheUpTo(raft, 6L * METADATA_ENTRY_BYTES);
         // A dead voter must not keep the others from purging; it takes a snapshot when it comes back.
