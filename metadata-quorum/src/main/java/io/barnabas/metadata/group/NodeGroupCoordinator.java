@@ -260,7 +260,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     }
 
     private void forgetTopics(MetadataImage image) {
-        if (seen.topics() == image.topics()) {
+        if (seen.topicNames() == image.topicNames()) {
             return;
         }
         Set<String> gone = new HashSet<>();

@@ -116,7 +116,8 @@ public sealed interface MetadataCommand {
     record UnregisterNode(@Tag(1) int nodeId) implements MetadataCommand {}
 
     /**
-     * Creates a topic; the reply is {@link CommandReply.TopicCreated}.
+     * Creates a topic; the reply is {@link CommandReply.TopicCreated}, or {@link CommandReply.Done} for a topic of
+     * many partitions in a cluster with {@link FeatureLevels.Feature#LARGE_TOPICS}.
      *
      * @param topicId random, drawn by the proposer; also the seed of the placement
      * @param partitions the number of partitions, ignored when {@code assignments} is given

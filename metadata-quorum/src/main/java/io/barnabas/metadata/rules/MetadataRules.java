@@ -28,6 +28,9 @@ public final class MetadataRules {
     /** The most partitions that a topic may have; a higher number is taken for a typing error. */
     static final int MAX_PARTITIONS = 100_000;
 
+    /** A reply is encoded by every node and must fit into a frame; each replica of each partition adds to it. */
+    static final int MOST_PARTITIONS_IN_REPLY = 1_000;
+
     private MetadataRules() {}
 
     /**
@@ -208,7 +211,11 @@ public final class MetadataRules {
                         create.name(),
                         partitions(image, 0, chosen.lists(), index),
                         Map.copyOf(create.configs()));
-                yield new Outcome.Changed(image.withTopic(topic), new CommandReply.TopicCreated(topic));
+                boolean isLarge = topic.partitions().size() > MOST_PARTITIONS_IN_REPLY
+                        && image.has(FeatureLevels.Feature.LARGE_TOPICS);
+                yield new Outcome.Changed(
+                        image.withTopic(topic),
+                        isLarge ? new CommandReply.Done() : new CommandReply.TopicCreated(topic));
             }
         };
     }

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -222,6 +223,21 @@ class MetadataRulesTest {
 
     @Nested
     class Topics {
+
+        @Test
+        void ofManyPartitionsAreLeftOutOfTheReplyOnceAllNodesCanTakeThat() {
+            cluster(3);
+            int many = MetadataRules.MOST_PARTITIONS_IN_REPLY + 1;
+            assertThat(accept(new MetadataCommand.CreateTopic(TOPIC, "t", many, 3, List.of(), Map.of())))
+                    .isInstanceOf(CommandReply.TopicCreated.class);
+            accept(new MetadataCommand.DeleteTopic(TOPIC));
+
+            accept(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.Feature.LARGE_TOPICS.level()));
+
+            assertThat(accept(new MetadataCommand.CreateTopic(TOPIC, "t", many, 3, List.of(), Map.of())))
+                    .isEqualTo(new CommandReply.Done());
+            assertThat(image.topic("t").orElseThrow().partitions()).hasSize(many);
+        }
 
         @Test
         void areCreatedWithAPlacementAndWithoutLeaders() {

@@ -42,6 +42,8 @@ public final class FeatureLevels {
         JOURNAL(6, "one fsync for the small batches of all partitions on a disk"),
         /** One frame between nodes carries the messages of many partitions. */
         ROUND_FRAMES(6, "one frame between nodes for many partitions"),
+        /** The reply to the creation of a large topic does not list its partitions, which earlier releases expect. */
+        LARGE_TOPICS(6, "faster creation of topics with many partitions"),
         /** A replica without batches may have no files, which earlier releases would take for lost ones. */
         FILES_ON_FIRST_WRITE(6, "partitions that have no files until they are written");
 

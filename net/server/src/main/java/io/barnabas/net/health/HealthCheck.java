@@ -29,6 +29,9 @@ public final class HealthCheck {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
+    /** An answer lists all replicas of a node: five seconds more for 100,000 partitions. */
+    private static final Duration TIMEOUT_PER_PARTITION = Duration.ofNanos(50_000);
+
     private final Broker broker;
     private final Survey survey;
 
@@ -81,13 +84,16 @@ public final class HealthCheck {
     }
 
     private CompletableFuture<ApiMessage> ask(int id, short version, ApiMessage request) {
-        return broker.quorum()
-                .image()
-                .node(id)
+        MetadataImage image = broker.quorum().image();
+        long partitions = image.topics().values().stream()
+                .mapToLong(topic -> topic.partitions().size())
+                .sum();
+        Duration timeout = TIMEOUT.plus(TIMEOUT_PER_PARTITION.multipliedBy(partitions));
+        return image.node(id)
                 // This node's own answer has no timeout, and may wait for a disk that hangs.
                 .map(node -> broker.peers()
-                        .ask(node, version, request, TIMEOUT)
-                        .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
+                        .ask(node, version, request, timeout)
+                        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS))
                 .orElseGet(() -> CompletableFuture.failedFuture(new IOException("node " + id + " is not registered")));
     }
 

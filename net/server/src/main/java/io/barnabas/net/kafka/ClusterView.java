@@ -4,9 +4,12 @@ import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -17,6 +20,12 @@ public final class ClusterView {
 
     private final Broker broker;
     private final MetadataImage image;
+    /** Most partitions of a large topic have one of a few placements, and share the lists that follow from it. */
+    private final Map<Placement, Replicas> known = new ConcurrentHashMap<>();
+
+    private record Placement(List<Integer> replicas, PartitionMembers members, int leader) {}
+
+    private record Replicas(List<Integer> inSync, List<Integer> missed, List<Integer> offline) {}
 
     /** Creates a view of the present state. */
     public ClusterView(Broker broker) {
@@ -62,9 +71,23 @@ public final class ClusterView {
     /** Returns the state of a partition. */
     public PartitionView partition(TopicInfo topic, PartitionInfo partition) {
         Leadership leadership = broker.leaderOf(topic.id(), partition.partition());
+        Replicas replicas = known.computeIfAbsent(
+                new Placement(partition.replicas(), partition.members(), leadership.leader()),
+                placement -> replicas(partition, placement.leader()));
+        boolean led = image.isLive(leadership.leader());
+        return new PartitionView(
+                led ? Errors.NONE : Errors.LEADER_NOT_AVAILABLE,
+                led ? leadership.leader() : NO_NODE,
+                leadership.epoch(),
+                replicas.inSync(),
+                replicas.missed(),
+                replicas.offline());
+    }
+
+    private Replicas replicas(PartitionInfo partition, int leader) {
         List<Integer> offline =
                 partition.replicas().stream().filter(id -> !image.isLive(id)).toList();
-        List<Integer> inSync = image.inSync(partition, leadership.leader());
+        List<Integer> inSync = image.inSync(partition, leader);
         List<Integer> missed = Stream.of(
                         partition.members().current(), partition.members().next())
                 .flatMap(List::stream)
@@ -72,20 +95,11 @@ public final class ClusterView {
                 .filter(id -> !inSync.contains(id))
                 .distinct()
                 .toList();
-        boolean led = image.isLive(leadership.leader());
-        return new PartitionView(
-                led ? Errors.NONE : Errors.LEADER_NOT_AVAILABLE,
-                led ? leadership.leader() : NO_NODE,
-                leadership.epoch(),
-                inSync,
-                missed,
-                offline);
+        return new Replicas(inSync, missed, offline);
     }
 
-    /** Whether every partition of the topic has a leader that clients can reach. */
-    public boolean isLed(TopicInfo topic) {
-        return topic.partitions().stream()
-                .allMatch(partition -> image.isLive(
-                        broker.leaderOf(topic.id(), partition.partition()).leader()));
+    /** Whether a partition has a leader that clients can reach. */
+    public boolean isLed(TopicInfo topic, int partition) {
+        return image.isLive(broker.leaderOf(topic.id(), partition).leader());
     }
 }

@@ -20,6 +20,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -105,7 +106,8 @@ public final class NodeMetrics implements MultiCollector {
     }
 
     /** The state of a partition that this node leads. */
-    private record Led(TopicInfo topic, PartitionInfo partition, PartitionReplica replica, List<Integer> inSync) {
+    private record Led(
+            TopicInfo topic, PartitionInfo partition, PartitionReplica replica, List<Integer> inSync, int minInSync) {
 
         boolean knowsStart() {
             return RemoteCondition.of(replica).map(RemoteCondition::knowsStart).orElse(true);
@@ -118,6 +120,7 @@ public final class NodeMetrics implements MultiCollector {
 
     private void partitions(ClusterView view, List<MetricSnapshot> all) {
         List<Led> led = new ArrayList<>();
+        Map<Map<String, String>, Integer> minInSync = new HashMap<>();
         for (TopicInfo topic : view.image().topics().values()) {
             for (PartitionInfo partition : topic.partitions()) {
                 broker.replica(topic.id(), partition.partition())
@@ -126,7 +129,8 @@ public final class NodeMetrics implements MultiCollector {
                                 topic,
                                 partition,
                                 replica,
-                                view.partition(topic, partition).inSync())));
+                                view.partition(topic, partition).inSync(),
+                                minInSync.computeIfAbsent(topic.configs(), this::minInSync))));
             }
         }
         all.add(one("kafka_server_replicamanager_leadercount", "Partitions that this node leads", led.size()));
@@ -142,7 +146,7 @@ public final class NodeMetrics implements MultiCollector {
                 "kafka_server_replicamanager_underminisrpartitioncount",
                 "Partitions led here with fewer replicas in sync than min.insync.replicas",
                 led.stream()
-                        .filter(one -> one.inSync().size() < least(one.topic()))
+                        .filter(one -> one.inSync().size() < one.minInSync())
                         .count()));
         all.add(one(
                 "barnabas_failed_replicas",
@@ -208,13 +212,13 @@ public final class NodeMetrics implements MultiCollector {
                 led,
                 "kafka_cluster_partition_underminisr",
                 "1 when fewer replicas are in sync than min.insync.replicas",
-                one -> one.inSync().size() < least(one.topic()) ? 1 : 0);
+                one -> one.inSync().size() < one.minInSync() ? 1 : 0);
         add(
                 all,
                 led,
                 "kafka_cluster_partition_atminisr",
                 "1 when exactly min.insync.replicas replicas are in sync",
-                one -> one.inSync().size() == least(one.topic()) ? 1 : 0);
+                one -> one.inSync().size() == one.minInSync() ? 1 : 0);
         add(
                 all,
                 led,
@@ -233,8 +237,8 @@ public final class NodeMetrics implements MultiCollector {
         all.add(family.gauge());
     }
 
-    private int least(TopicInfo topic) {
-        return TopicConfigs.resolve(topic.configs(), broker.nodeSettings().inForce())
+    private int minInSync(Map<String, String> topicConfigs) {
+        return TopicConfigs.resolve(topicConfigs, broker.nodeSettings().inForce())
                 .minInsyncReplicas();
     }
 

@@ -39,11 +39,6 @@ record NodeBroker(
 
     @Override
     public Optional<PartitionReplica> replica(UUID topicId, int partition) {
-        return replica(quorum, partitions, topicId, partition);
-    }
-
-    private static Optional<PartitionReplica> replica(
-            MetadataQuorum quorum, PartitionHost partitions, UUID topicId, int partition) {
         return quorum.image()
                 .partition(topicId, partition)
                 .flatMap(info -> partitions.replica(PartitionIds.of(topicId, partition)));
@@ -56,14 +51,16 @@ record NodeBroker(
 
     /** As {@link Broker#leaderOf}, for callers that run before there is a broker. */
     static Leadership leaderOf(MetadataQuorum quorum, PartitionHost partitions, UUID topicId, int partition) {
-        Leadership reported = quorum.image()
-                .partition(topicId, partition)
-                .map(info -> new Leadership(info.leader(), info.leaderEpoch(), false))
-                .orElse(UNKNOWN);
-        return replica(quorum, partitions, topicId, partition)
+        Optional<PartitionInfo> reported = quorum.image().partition(topicId, partition);
+        if (reported.isEmpty()) {
+            return UNKNOWN;
+        }
+        PartitionInfo info = reported.get();
+        return partitions
+                .replica(PartitionIds.of(topicId, partition))
                 .map(PartitionReplica::leadership)
-                .filter(local -> local.leader() >= 0 && local.epoch() >= reported.epoch())
-                .orElse(reported);
+                .filter(local -> local.leader() >= 0 && local.epoch() >= info.leaderEpoch())
+                .orElseGet(() -> new Leadership(info.leader(), info.leaderEpoch(), false));
     }
 
     @Override

@@ -1,9 +1,7 @@
 package io.barnabas.net.api.topic;
 
-import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.api.HashFloodSafe;
 import io.barnabas.net.api.Partitions;
 import io.barnabas.net.api.Proposals;
@@ -117,7 +115,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
                 assignments.get(),
                 configs);
         if (request.validateOnly()) {
-            if (created(context, result, proposals.rehearse(command))) {
+            if (created(context, command, result, proposals.rehearse(command))) {
                 // The topic id of a validate-only request belongs to no topic.
                 result.setTopicId(Uuid.ZERO_UUID);
             }
@@ -126,7 +124,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         return mutations
                 .propose(context, command)
                 .thenComposeAsync(
-                        answer -> created(context, result, answer)
+                        answer -> created(context, command, result, answer)
                                 ? readiness.await(command.name(), context.eventLoop(), request.timeoutMs())
                                 : CompletableFuture.completedFuture(null),
                         context.eventLoop());
@@ -148,17 +146,20 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         return lists.size() == topic.assignments().size() ? Optional.of(lists) : Optional.empty();
     }
 
-    private boolean created(RequestContext context, CreatableTopicResult result, Proposals.Answer answer) {
+    private boolean created(
+            RequestContext context,
+            MetadataCommand.CreateTopic command,
+            CreatableTopicResult result,
+            Proposals.Answer answer) {
         return switch (answer) {
             case Proposals.Answer.Failed failed -> {
                 fail(result, failed.error(), failed.message());
                 yield false;
             }
             case Proposals.Answer.Done done -> {
-                TopicInfo topic = ((CommandReply.TopicCreated) done.reply()).topic();
-                result.setTopicId(Partitions.toKafka(topic.id()));
-                if (context.access().quietly().allowsTopic(Operation.DESCRIBE_CONFIGS, topic.name())) {
-                    fill(result, topic);
+                result.setTopicId(Partitions.toKafka(command.topicId()));
+                if (context.access().quietly().allowsTopic(Operation.DESCRIBE_CONFIGS, command.name())) {
+                    fill(result, command);
                 } else {
                     result.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
                 }
@@ -173,9 +174,13 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
     }
 
     /** Describes the created topic with all its settings (KIP-525). */
-    private void fill(CreatableTopicResult result, TopicInfo topic) {
-        result.setNumPartitions(topic.partitions().size()).setReplicationFactor((short)
-                topic.partitions().getFirst().replicas().size());
+    private void fill(CreatableTopicResult result, MetadataCommand.CreateTopic topic) {
+        List<List<Integer>> assigned = topic.assignments();
+        result.setNumPartitions(assigned.isEmpty() ? topic.partitions() : assigned.size())
+                .setReplicationFactor((short)
+                        (assigned.isEmpty()
+                                ? topic.replicationFactor()
+                                : assigned.getFirst().size()));
         List<CreatableTopicConfigs> configs = new ArrayList<>();
         Map<String, String> node = broker.nodeSettings().inForce();
         TopicConfigs.all()

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
-import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.Cursor;
+import org.apache.kafka.common.message.DescribeTopicPartitionsRequestData.TopicRequest;
+import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
 
 /**
  * Waits until every partition of a topic has a leader and all nodes know the topic, so that the client that created it can
@@ -22,7 +23,11 @@ import org.apache.kafka.common.message.MetadataResponseData;
 final class TopicReadiness {
 
     private static final long POLL_MS = 10;
-    private static final short METADATA_VERSION = 9;
+
+    /** Keeps a look short, as it runs on an event loop. */
+    private static final int MOST_PER_LOOK = 2_000;
+
+    private static final short DESCRIBE_VERSION = 0;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /**
@@ -45,30 +50,55 @@ final class TopicReadiness {
     CompletableFuture<Void> await(String topic, EventLoop timer, long timeoutMs) {
         CompletableFuture<Void> ready = new CompletableFuture<>();
         long waitMs = Math.min(Math.max(0, timeoutMs) / 2, MAX_WAIT_MS);
-        look(topic, timer, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMs), ready);
+        new Wait(topic, timer, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMs), ready).look();
         return ready;
     }
 
-    private void look(String name, EventLoop timer, long deadlineNanos, CompletableFuture<Void> ready) {
-        ClusterView view = new ClusterView(broker);
-        Optional<TopicInfo> topic = view.image().topic(name);
-        if (topic.isEmpty() || System.nanoTime() - deadlineNanos >= 0) {
-            ready.complete(null);
-        } else if (view.isLed(topic.get())) {
-            isKnownTo(view.liveNodes(), topic.get()).thenAccept(known -> {
-                if (known) {
-                    ready.complete(null);
-                } else {
-                    lookAgain(name, timer, deadlineNanos, ready);
-                }
-            });
-        } else {
-            lookAgain(name, timer, deadlineNanos, ready);
-        }
-    }
+    /** The wait for one topic. A partition that was seen with a leader is not looked at again. */
+    private final class Wait {
+        private final String name;
+        private final EventLoop timer;
+        private final long deadlineNanos;
+        private final CompletableFuture<Void> ready;
+        /** The partitions below this number have had a leader. */
+        private int led;
 
-    private void lookAgain(String name, EventLoop timer, long deadlineNanos, CompletableFuture<Void> ready) {
-        timer.schedule(() -> look(name, timer, deadlineNanos, ready), POLL_MS, TimeUnit.MILLISECONDS);
+        Wait(String name, EventLoop timer, long deadlineNanos, CompletableFuture<Void> ready) {
+            this.name = name;
+            this.timer = timer;
+            this.deadlineNanos = deadlineNanos;
+            this.ready = ready;
+        }
+
+        void look() {
+            ClusterView view = new ClusterView(broker);
+            Optional<TopicInfo> topic = view.image().topic(name);
+            if (topic.isEmpty() || System.nanoTime() - deadlineNanos >= 0) {
+                ready.complete(null);
+            } else if (isLed(view, topic.get())) {
+                isKnownTo(view.liveNodes(), topic.get()).thenAccept(known -> {
+                    if (known) {
+                        ready.complete(null);
+                    } else {
+                        lookAgain();
+                    }
+                });
+            } else {
+                lookAgain();
+            }
+        }
+
+        private boolean isLed(ClusterView view, TopicInfo topic) {
+            int end = Math.min(topic.partitions().size(), led + MOST_PER_LOOK);
+            while (led < end && view.isLed(topic, led)) {
+                led++;
+            }
+            return led >= topic.partitions().size();
+        }
+
+        private void lookAgain() {
+            timer.schedule(this::look, POLL_MS, TimeUnit.MILLISECONDS);
+        }
     }
 
     /**
@@ -89,16 +119,17 @@ final class TopicReadiness {
      * waiting.
      */
     private CompletableFuture<Boolean> isKnownTo(NodeInfo node, TopicInfo topic) {
-        MetadataRequestData question = new MetadataRequestData()
-                .setAllowAutoTopicCreation(false)
-                .setTopics(List.of(new MetadataRequestTopic().setName(topic.name())));
+        // Asks for the last partition only, so that the answer is short however large the topic is.
+        DescribeTopicPartitionsRequestData question = new DescribeTopicPartitionsRequestData()
+                .setTopics(List.of(new TopicRequest().setName(topic.name())))
+                .setCursor(new Cursor()
+                        .setTopicName(topic.name())
+                        .setPartitionIndex(topic.partitions().size() - 1))
+                .setResponsePartitionLimit(1);
         return broker.peers()
-                .ask(node, METADATA_VERSION, question, TIMEOUT)
-                .thenApply(answer -> ((MetadataResponseData) answer)
-                                .topics().stream()
-                                        .mapToInt(known -> known.partitions().size())
-                                        .sum()
-                        >= topic.partitions().size())
+                .ask(node, DESCRIBE_VERSION, question, TIMEOUT)
+                .thenApply(answer -> ((DescribeTopicPartitionsResponseData) answer)
+                        .topics().stream().anyMatch(known -> !known.partitions().isEmpty()))
                 .exceptionally(e -> true);
     }
 }
