@@ -74,7 +74,9 @@ public final class StartOffsetFile {
         boolean fresh = slots[0] < 0 && slots[1] < 0;
         ByteBuffer bytes = ByteBuffer.allocate(SLOT).putInt(VERSION).putLong(offset);
         bytes.putInt(crcOf(bytes, 0)).flip();
-        try (FileChannel channel = files.open(directory.resolve(NAME))) {
+        // The first write has no older slot to fall back on, so the file gets its name only when it is whole.
+        Path file = directory.resolve(fresh ? NAME + ".tmp" : NAME);
+        try (FileChannel channel = files.open(file)) {
             channel.position((long) slot * SLOT);
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
@@ -82,6 +84,7 @@ public final class StartOffsetFile {
             channel.force(true);
         }
         if (fresh) {
+            files.rename(file, directory.resolve(NAME));
             files.syncDirectory(directory);
         }
         slots[slot] = offset;
