@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.directory.LogDirectoryConfig;
 import io.barnabas.log.index.IndexConfig;
+import io.barnabas.log.journal.JournalConfig;
 import io.barnabas.log.replication.PartitionHostConfig;
 import io.barnabas.log.replication.ReplicaHost;
 import io.barnabas.log.replication.rules.Members;
@@ -48,6 +49,9 @@ final class LocalHosts implements AutoCloseable {
     private final List<PartitionSpec.Peer> peers;
     private final Map<UUID, PartitionSpec> specs = new ConcurrentHashMap<>();
     private final Map<Integer, ReplicaHost> running = new ConcurrentHashMap<>();
+    /** Small and quick, so that all tests have checkpoints. */
+    private volatile JournalConfig journal = new JournalConfig(1 << 20, 128 << 10, 64 << 10, 500);
+
     private volatile ScrubConfig scrub = ScrubConfig.OFF;
     private volatile IntFunction<Optional<RemoteStorageConfig>> remote = id -> Optional.empty();
     private volatile boolean haveRecoveryPoints = true;
@@ -120,6 +124,7 @@ final class LocalHosts implements AutoCloseable {
                 partition -> renew(id, partition),
                 defaults,
                 flushMode,
+                journal,
                 dynamic(id),
                 100,
                 scrub,
@@ -229,6 +234,11 @@ final class LocalHosts implements AutoCloseable {
     /** Of the hosts that start from now on. */
     void scrub(ScrubConfig config) {
         scrub = config;
+    }
+
+    /** Of the hosts that start from now on. */
+    void journal(JournalConfig config) {
+        journal = config;
     }
 
     /** What the hosts said of failing directories. */

@@ -69,7 +69,9 @@ class LostFilesTest {
     void aVanishedLogDirectoryCostsNoAcknowledgedRecord() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.SYNC)) {
             UUID partition = hosts.create("t", LogConfig.DEFAULT);
-            append(hosts.leader(partition), "a");
+            // Too large for the journal, which would bring the log back.
+            String large = "a".repeat(100_000);
+            append(hosts.leader(partition), large);
             hosts.stop(BEHIND);
             append(hosts.leader(partition), "b");
             kill(hosts);
@@ -78,7 +80,7 @@ class LostFilesTest {
             hosts.start(VICTIM);
             assertThat(failure(hosts, partition).orElseThrow()).contains("were durable");
             hosts.start(WHOLE);
-            assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b");
+            assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=" + large, "1=b");
             hosts.host(VICTIM).repair(partition).get(60, TimeUnit.SECONDS);
             hosts.awaitMembers(partition);
             assertThat(failure(hosts, partition)).isEmpty();

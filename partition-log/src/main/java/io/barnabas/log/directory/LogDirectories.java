@@ -120,7 +120,8 @@ public final class LogDirectories implements Closeable {
         }
     }
 
-    private List<LogDirectory> online() {
+    /** The log directories that can be used. */
+    public List<LogDirectory> online() {
         return directories.values().stream().filter(LogDirectory::isOnline).toList();
     }
 
@@ -437,7 +438,8 @@ public final class LogDirectories implements Closeable {
         }
     }
 
-    private void takeOffline(LogDirectory directory, String reason) {
+    /** Takes a log directory offline, with all its replicas. */
+    public void takeOffline(LogDirectory directory, String reason) {
         if (directory.takeOffline(reason)) {
             LOG.error("log directory {} failed and is offline, and so are its replicas: {}", directory, reason);
             offlineListeners.forEach(each -> each.accept(directory));

@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
@@ -29,6 +30,7 @@ public final class LogDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
 
     private static final String PARTITIONS = "partitions";
+    private static final String JOURNAL = "journal";
     private static final String STATES = "replicas";
     private static final String DAMAGED_STATES = "replicas-damaged";
     private static final String PROBE = ".probe";
@@ -79,6 +81,24 @@ public final class LogDirectory {
     /** The parent of the replicas' directories. */
     public Path partitions() {
         return path.resolve(PARTITIONS);
+    }
+
+    /** The directory of the journal's files. */
+    public Path journal() {
+        return path.resolve(JOURNAL);
+    }
+
+    /** The stored mark of the journal; empty when no journal is needed. */
+    public Optional<byte[]> journalMark() throws IOException {
+        return states().orElseThrow(() -> new IOException("log directory " + path + " is offline"))
+                .read(ReplicaStates.DIRECTORY, ReplicaStates.Item.JOURNAL_MARK);
+    }
+
+    /** Replaces the mark of the journal, or removes it when given null; completes when that is durable. */
+    public CompletableFuture<Void> storeJournalMark(byte @Nullable [] mark) {
+        return states().map(open -> open.store(ReplicaStates.DIRECTORY, ReplicaStates.Item.JOURNAL_MARK, mark))
+                .orElseGet(
+                        () -> CompletableFuture.failedFuture(new IOException("log directory " + path + " is closed")));
     }
 
     /** The directory of a replica's files, if the replica is in this log directory. */
@@ -217,7 +237,8 @@ public final class LogDirectory {
         }
     }
 
-    long usableBytes() {
+    /** The free space; -1 when it is not known. */
+    public long usableBytes() {
         return status().usableBytes();
     }
 

@@ -29,6 +29,9 @@ import org.rocksdb.WriteOptions;
  */
 final class ReplicaStates implements Closeable {
 
+    /** Stands for a replica's id in the keys of what belongs to the whole log directory. */
+    static final UUID DIRECTORY = new UUID(0, 0);
+
     private static final long BUFFER_BYTES = 1 << 20;
 
     static {
@@ -55,7 +58,9 @@ final class ReplicaStates implements Closeable {
         /** The replica's persisted Raft state: its epoch, its log's leader epochs and the members. */
         STATE(0),
         /** The recovery point of the replica's log. */
-        RECOVERY_POINT(1);
+        RECOVERY_POINT(1),
+        /** The mark of the log directory's journal, stored under the id {@link #DIRECTORY}. */
+        JOURNAL_MARK(2);
 
         /** The last byte of the item's keys, except for those of {@link #STATE}, which lack it. It never changes. */
         private final byte code;
@@ -145,8 +150,8 @@ final class ReplicaStates implements Closeable {
         }
     }
 
-    /** Replaces a stored value; completes when that and all earlier changes are durable. */
-    CompletableFuture<Void> store(UUID replica, Item item, byte[] value) {
+    /** Replaces a stored value, or removes it when given null; completes when that and all earlier changes are durable. */
+    CompletableFuture<Void> store(UUID replica, Item item, byte @Nullable [] value) {
         return change(item.key(replica), value);
     }
 

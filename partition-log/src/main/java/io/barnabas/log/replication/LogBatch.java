@@ -13,6 +13,14 @@ import java.util.List;
  */
 record LogBatch(BatchHeader header, ByteBuffer bytes, Runnable release) {
 
+    /** Puts the batch into a buffer, as it stands in the segment file. */
+    void copyTo(ByteBuffer out) {
+        int at = out.position();
+        out.put(at, bytes, bytes.position(), bytes.remaining());
+        header.writePrefix(out, at);
+        out.position(at + bytes.remaining());
+    }
+
     /** Adds the batch to a frame, as it stands in the segment file. */
     void addTo(List<ByteBuffer> frame) {
         ByteBuffer prefix = ByteBuffer.allocate(BatchHeader.PREFIX);

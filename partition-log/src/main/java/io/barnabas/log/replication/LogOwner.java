@@ -8,6 +8,9 @@ record LogOwner(LocalReplica replica) implements ReplicaLog.Owner {
     }
 
     @Override
+    public void wake() {}
+
+    @Override
     public void failed(String reason, Throwable cause) {
         replica.fail(reason, cause);
     }

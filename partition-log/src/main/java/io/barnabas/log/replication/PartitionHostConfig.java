@@ -8,6 +8,7 @@ import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectoryConfig;
 import io.barnabas.log.index.IndexConfig;
+import io.barnabas.log.journal.JournalConfig;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.SegmentFiles;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.function.Function;
  *     java.io.IOException} when the partition cannot go on without the old one
  * @param defaults settings of a partition until its own are known
  * @param flushMode {@code log.flush}
+ * @param journal {@code log.journal.bytes}
  * @param dynamic the settings that can change, as they are at the start
  * @param retentionCheckMs {@code log.retention.check.interval.ms}
  * @param scrub {@code log.scrub.*}
@@ -47,6 +49,7 @@ public record PartitionHostConfig(
         Function<UUID, CompletableFuture<Void>> renewal,
         LogConfig defaults,
         FlushMode flushMode,
+        JournalConfig journal,
         DynamicHostConfig dynamic,
         long retentionCheckMs,
         ScrubConfig scrub,

@@ -14,6 +14,8 @@ import java.util.function.Function;
  * even the last one, or of the whole directory. The recovery point is never ahead of the disk. It is written before the
  * first batch of each segment counts as durable, in a sync that many logs share, and later now and then.
  *
+ * <p>The recovery point is about the segments only: batches that are durable in the journal lie beyond it until a checkpoint.
+ *
  * <p>Called by the thread that changes the log's files, one at a time.
  */
 final class RecoveryPoint {
@@ -67,8 +69,22 @@ final class RecoveryPoint {
         return written.getHasAborted();
     }
 
+    /** How often records were ever removed from the log's end. */
+    long truncations() {
+        return written.getTruncations();
+    }
+
+    /** Notes for good that the log may lack records that were durable; completes when that is stored. */
+    CompletableFuture<Void> lose(String reason) {
+        reached = reached.toBuilder().setLoss(reason).build();
+        return write();
+    }
+
     /** @throws LostDataException when a log that ends at {@code logEndOffset} lacks records that were durable */
     void require(long logEndOffset) throws LostDataException {
+        if (!written.getLoss().isEmpty()) {
+            throw new LostDataException(written.getLoss());
+        }
         if (logEndOffset < endOffset()) {
             throw new LostDataException("its segments end at offset " + logEndOffset + " but offsets below "
                     + endOffset() + " were durable");
@@ -93,15 +109,14 @@ final class RecoveryPoint {
         return noted;
     }
 
-    /** Lowers the recovery point before the log is truncated or begins anew. */
+    /** Lowers the recovery point and counts a truncation, durably, before the log is truncated or begins anew. */
     void cut(long endOffset) throws IOException {
         reached = reached.toBuilder()
                 .setStartOffset(Math.min(endOffset, reached.getStartOffset()))
                 .setEndOffset(Math.min(endOffset, reached.getEndOffset()))
+                .setTruncations(reached.getTruncations() + 1)
                 .build();
-        if (written.getEndOffset() > endOffset) {
-            await(write());
-        }
+        await(write());
     }
 
     /** Notes that the log has begun anew at an offset, durably. */
@@ -109,6 +124,7 @@ final class RecoveryPoint {
         reached = DurableLog.newBuilder()
                 .setStartOffset(offset)
                 .setEndOffset(offset)
+                .setTruncations(reached.getTruncations())
                 .build();
         await(write());
     }

@@ -399,7 +399,7 @@ final class ReplicaDriver {
     private void submit() {
         // Followers come first: once a batch is written it has to be read from the file.
         Optional.ofNullable(servingTerm()).ifPresent(LeaderTerm::grown);
-        log.submit();
+        log.submit().wake();
     }
 
     private String tooFew() {

@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  * @param flushMode {@code log.flush}
  * @param unpacking memory for decompressing batches
  * @param intake threads for batches that take long to check
- * @param disk runs writes and syncs
+ * @param disks the writers of the log directories
  * @param readers runs the reads of clients that may wait for the disk
  * @param blocking runs other tasks that may wait for the disk
  * @param clockMs wall clock in epoch milliseconds
@@ -45,7 +45,7 @@ record ReplicaEnvironment(
         FlushMode flushMode,
         DecompressionBudget unpacking,
         IntakeThreads intake,
-        DiskThreads disk,
+        DiskWriters disks,
         ReadThreads readers,
         Executor blocking,
         LongSupplier clockMs,

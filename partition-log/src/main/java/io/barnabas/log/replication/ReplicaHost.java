@@ -55,7 +55,7 @@ public final class ReplicaHost implements PartitionHost {
     private final PartitionHostConfig config;
     private final LogDirectories directories;
     private final ReplicaEnvironment environment;
-    private final DiskThreads disk = new DiskThreads();
+    private final DiskWriters disks;
     /** Creates replicas: hundreds that are made at the same time share a few syncs. */
     private final ExecutorService making = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -83,6 +83,8 @@ public final class ReplicaHost implements PartitionHost {
         this.directories = directories;
         this.neighbours = new PeerMonitor(config.nodeId(), config.network(), config.peerTimeoutMs(), replicas);
         DecompressionBudget unpacking = new DecompressionBudget(config.unpacking());
+        LogMetrics metrics = new LogMetrics();
+        this.disks = new DiskWriters(config, directories, metrics, () -> {});
         this.environment = new ReplicaEnvironment(
                 config.nodeId(),
                 config.files(),
@@ -90,7 +92,7 @@ public final class ReplicaHost implements PartitionHost {
                 config.flushMode(),
                 unpacking,
                 IntakeThreads.start(),
-                disk,
+                disks,
                 new ReadThreads(),
                 blocking,
                 System::currentTimeMillis,
@@ -111,7 +113,7 @@ public final class ReplicaHost implements PartitionHost {
                         () -> dynamic.cleaner(),
                         unpacking,
                         config.retentionCheckMs()),
-                new LogMetrics());
+                metrics);
         this.opener = new ReplicaOpener(config, () -> dynamic, environment, replicas, specs);
         this.survey = new ReplicaSurvey(environment);
         this.moves = new ReplicaMoves(directories, config.files(), () -> dynamic.moveBytesPerSecond(), new ForMoves());
@@ -137,7 +139,9 @@ public final class ReplicaHost implements PartitionHost {
         ReplicaHost host = new ReplicaHost(config, directories);
         try {
             directories.onOffline(host::directoryFailed);
+            host.disks.readJournals();
             host.openAll();
+            host.disks.start();
             host.neighbours.start();
             host.chores.start();
             host.environment.tier().start();
@@ -451,7 +455,7 @@ public final class ReplicaHost implements PartitionHost {
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn("not all replicas closed within {} ms", CLOSE_TIMEOUT_MS);
         }
-        disk.close();
+        disks.close();
         making.shutdown();
         copier.shutdown();
         blocking.shutdown();

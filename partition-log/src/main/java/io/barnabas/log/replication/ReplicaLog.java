@@ -4,27 +4,28 @@ import io.barnabas.log.FlushMode;
 import io.barnabas.log.LostDataException;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.index.IndexSink;
+import io.barnabas.log.journal.DiskWriter;
+import io.barnabas.log.journal.JournaledWrite;
+import io.barnabas.log.journal.LogIdentity;
+import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.segment.AbortedTransactions;
-import io.barnabas.log.segment.Pending;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.log.segment.SegmentLogConfig;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's log. In memory it grows at once. The batches that have gathered are written to the segment files on a disk
- * thread, and then one sync makes all of them durable, while more gather.
+ * A replica's log. In memory it grows at once. The batches that have gathered are handed to its {@link LogWriter}, which makes
+ * all of them durable together while more gather.
  *
  * <p>{@link #append}, {@link #cut}, {@link #resetTo} and {@link #trim} are called by one thread at a time, the others by
  * any.
@@ -36,14 +37,9 @@ final class ReplicaLog implements Closeable {
 
     private final Setting setting;
     private final SegmentLog segments;
-    private final StartOffsetFile startOffset;
-    private final AbortedTransactions aborted;
-    private final RecoveryPoint recoveryPoint;
+    private final LogFiles files;
+    private final LogWriter writer;
     private final Owner owner;
-
-    /** Held by the thread that changes files. */
-    private final ReentrantLock changing = new ReentrantLock();
-
     private final WriteQueue queue = new WriteQueue();
 
     private volatile ProducerLedger producers;
@@ -51,36 +47,54 @@ final class ReplicaLog implements Closeable {
     private volatile long wantedStart;
     private long bytesSinceSnapshot;
 
-    /** How often records were removed from the end; changed by the thread that holds {@link #changing}. */
-    private volatile int truncations;
-
-    private volatile boolean closed;
-    /** Why the disk is no longer trusted. */
-    private volatile @Nullable IOException failure;
-
     /**
      * The location and the settings of a log.
      *
      * @param files the file system
      * @param directory the directory of the segments
+     * @param incarnation the incarnation of the replica
      * @param recoveryPoint what is known of the log outside of its directory
      * @param disk runs writes and syncs
      */
     record Setting(
             SegmentFiles files,
             Path directory,
+            UUID partition,
+            long incarnation,
             RecoveryPoint recoveryPoint,
             IndexSink index,
             FlushMode flushMode,
             LongSupplier producerIdleMs,
-            DiskThreads disk,
-            LongSupplier clockMs) {}
+            DiskWriter disk,
+            LongSupplier clockMs,
+            LogMetrics metrics) {
+
+        /** The identity that the log's entries in the journal have now. */
+        LogIdentity identity() {
+            return new LogIdentity(partition, incarnation, recoveryPoint.truncations());
+        }
+    }
+
+    /** The journal that a crash has left. */
+    interface Replay {
+        /** For a log directory that was left without one. */
+        Replay NOTHING = log -> List.of();
+
+        /** Returns the writes that a log may lack, oldest first. */
+        List<JournaledWrite> writesOf(LogIdentity log);
+
+        /** Notes that a partition's log does not need the journal any more. */
+        default void done(UUID partition) {}
+    }
 
     /** The replica that has the log, and is told what happens to it. */
     interface Owner {
 
-        /** The log is durable between two offsets, after a number of truncations. */
+        /** The log is durable between two offsets, after a number of truncations. May take effect only with {@link #wake}. */
         void flushed(long startOffset, long endOffset, int truncations);
+
+        /** Lets {@link #flushed} take effect. A round does that once for all its logs. */
+        void wake();
 
         /** The disk failed, or the files are damaged. Nothing more is written. */
         void failed(String reason, Throwable cause);
@@ -98,9 +112,8 @@ final class ReplicaLog implements Closeable {
             Owner owner) {
         this.setting = setting;
         this.segments = segments;
-        this.startOffset = startOffset;
-        this.aborted = aborted;
-        this.recoveryPoint = setting.recoveryPoint();
+        this.files = new LogFiles(setting, segments, startOffset, aborted, new InMemory());
+        this.writer = new LogWriter(setting, files, queue, owner);
         this.producers = producers;
         this.owner = owner;
         this.endOffset = segments.logEndOffset();
@@ -115,11 +128,12 @@ final class ReplicaLog implements Closeable {
     record Opened(ReplicaLog log, long highWatermark) {}
 
     /**
-     * Opens a log, or creates one. A tail that a crash may have torn is cut off; all that is left is durable on return.
+     * Opens a log, or creates one. A tail that a crash may have torn is cut off, and what the journal has beyond that is
+     * appended; all is durable on return.
      *
      * @throws IOException when the files lack records that were durable
      */
-    static Opened open(Setting setting, SegmentLogConfig config, Owner owner) throws IOException {
+    static Opened open(Setting setting, SegmentLogConfig config, Replay replay, Owner owner) throws IOException {
         SegmentFiles files = setting.files();
         Path directory = setting.directory();
         Optional<String> fault = RepairMark.read(files, directory);
@@ -139,6 +153,16 @@ final class ReplicaLog implements Closeable {
         try {
             StartOffsetFile start = StartOffsetFile.read(files, directory);
             start.raiseTo(known.startOffset());
+            boolean isWhole = JournaledWrite.replay(
+                    replay.writesOf(setting.identity()),
+                    segments,
+                    start.offset(),
+                    setting.clockMs().getAsLong());
+            if (!isWhole) {
+                throw new LostDataException("its segments end at offset " + segments.logEndOffset()
+                        + " but later offsets were durable, and the journal lacks those in between");
+            }
+            replay.done(setting.partition());
             known.require(Math.max(segments.logEndOffset(), start.offset()));
             if (segments.logEndOffset() < start.offset()) {
                 // A crash may have come between the last segment's deletion and the creation of the next one.
@@ -163,7 +187,7 @@ final class ReplicaLog implements Closeable {
             }
             ProducerLedger producers = LogReplay.of(snapshot, segments, aborted, setting.clockMs());
             ReplicaLog opened = new ReplicaLog(setting, segments, start, aborted, producers, owner);
-            RecoveryPoint.await(opened.reachedEnd());
+            RecoveryPoint.await(opened.files.synced(segments.logEndOffset()));
             return new Opened(opened, snapshot.highWatermark());
         } catch (IOException | RuntimeException e) {
             segments.close();
@@ -178,7 +202,7 @@ final class ReplicaLog implements Closeable {
 
     /** The log start offset, as it is durable. */
     long startOffset() {
-        return startOffset.offset();
+        return files.startOffset();
     }
 
     /** The idempotent producers of the log's batches; changed by {@link #append} only. */
@@ -192,7 +216,7 @@ final class ReplicaLog implements Closeable {
 
     /** The aborted transactions, of all markers that are in the files. */
     AbortedTransactions aborted() {
-        return aborted;
+        return files.aborted();
     }
 
     void configure(SegmentLogConfig changed) {
@@ -280,14 +304,15 @@ final class ReplicaLog implements Closeable {
 
     private void gather(LogOperation operation) {
         queue.stage(operation);
-        submit();
+        submit().wake();
     }
 
-    /** Passes the appended batches to a disk thread. */
-    void submit() {
+    /** Passes the appended batches to the disk's writer, and returns it: the caller wakes it once for all its logs. */
+    DiskWriter submit() {
         if (queue.submit()) {
-            setting.disk().execute(this::work);
+            setting.disk().add(writer);
         }
+        return setting.disk();
     }
 
     /**
@@ -300,220 +325,19 @@ final class ReplicaLog implements Closeable {
         return queue.unwritten(offset, maxBytes);
     }
 
-    /** Writes what has gathered, on a disk thread, until nothing is left or another log waits for the thread. */
-    private void work() {
-        while (writeGathered()) {
-            if (setting.disk().isWanted()) {
-                setting.disk().execute(this::work);
-                return;
-            }
-        }
-    }
-
-    /** Writes the operations that have gathered, and returns whether there are more by now. */
-    private boolean writeGathered() {
-        List<LogOperation> operations = List.of();
-        CompletableFuture<Void> noted = CompletableFuture.completedFuture(null);
-        long end;
-        int after;
-        changing.lock();
-        try {
-            operations = queue.take();
-            // After a failure nothing is written: the system may have dropped the pages, and no later sync would tell.
-            if (failure != null || closed) {
-                giveUp(operations);
-                return false;
-            }
-            perform(operations);
-            if (setting.flushMode() == FlushMode.SYNC) {
-                noted = reachedEnd();
-            }
-            end = segments.logEndOffset();
-            after = truncations;
-        } catch (IOException | RuntimeException e) {
-            fail(e);
-            giveUp(operations);
-            return false;
-        } finally {
-            changing.unlock();
-        }
-        // While the recovery point is being written this thread serves other logs, whose first batches share a sync
-        // with those of this one.
-        (noted.isDone() ? noted : noted.thenRunAsync(() -> {}, setting.disk())).whenComplete((done, error) -> {
-            if (error == null) {
-                owner.flushed(startOffset.offset(), end, after);
-            } else {
-                fail(error);
-            }
-        });
-        for (LogOperation operation : operations) {
-            switch (operation) {
-                case LogOperation.Truncate cut -> cut.done().complete(null);
-                case LogOperation.Reset anew -> anew.done().complete(null);
-                default -> {}
-            }
-        }
-        return queue.keepsWorker();
-    }
-
-    private void fail(Throwable cause) {
-        failure = new IOException(cause.getMessage(), cause);
-        owner.failed("cannot write: " + cause.getMessage(), cause);
-    }
-
-    /** Notes in the recovery point that all that is written is durable. */
-    private CompletableFuture<Void> reachedEnd() {
-        return recoveryPoint.reached(segments.newestBase(), startOffset.offset(), segments.logEndOffset());
-    }
-
-    private void perform(List<LogOperation> operations) throws IOException {
-        List<LogBatch> run = new ArrayList<>(operations.size());
-        boolean dirty = false;
-        for (LogOperation operation : operations) {
-            switch (operation) {
-                case LogOperation.Write write -> {
-                    run.add(write.batch());
-                    dirty = true;
-                }
-                case LogOperation.Trim trim -> {
-                    write(run);
-                    startOffset.raiseTo(trim.startOffset());
-                    segments.trimTo(trim.startOffset());
-                    aborted.trim(trim.startOffset());
-                }
-                case LogOperation.Abort abort -> {
-                    write(run);
-                    aborted.add(abort.transaction(), abort.laterBeginFrom());
-                }
-                case LogOperation.Truncate cut -> {
-                    write(run);
-                    recoveryPoint.cut(cut.endOffset());
-                    ProducerSnapshot.deleteAbove(setting.files(), setting.directory(), cut.endOffset());
-                    segments.truncateTo(cut.endOffset());
-                    producers = LogReplay.of(
-                            LogReplay.newestSnapshot(setting.files(), setting.directory()),
-                            segments,
-                            aborted,
-                            setting.clockMs());
-                    endOffset = cut.endOffset();
-                    truncations++;
-                }
-                case LogOperation.Reset anew -> {
-                    write(run);
-                    resetTo(anew.beginning());
-                }
-                case LogOperation.Keep keep -> {
-                    write(run);
-                    segments.flush();
-                    aborted.force();
-                    recoveryPoint.hasAborted(aborted.exists());
-                    keep.snapshot().write(setting.files(), setting.directory());
-                }
-            }
-        }
-        write(run);
-        if (dirty && setting.flushMode() == FlushMode.SYNC) {
-            segments.flush();
-        }
-    }
-
-    private void resetTo(ProducerSnapshot beginning) throws IOException {
-        long offset = beginning.offset();
-        recoveryPoint.cut(0);
-        ProducerSnapshot.deleteAbove(setting.files(), setting.directory(), -1);
-        if (offset >= startOffset.offset()) {
-            startOffset.raiseTo(offset);
-        } else {
-            startOffset.moveTo(offset);
-        }
-        segments.restartAt(offset);
-        aborted.cut(0);
-        beginning.write(setting.files(), setting.directory());
-        recoveryPoint.resetTo(offset);
-        producers = beginning.producers().copy();
-        endOffset = offset;
-        wantedStart = offset;
-        truncations++;
-    }
-
-    private void write(List<LogBatch> run) throws IOException {
-        if (run.isEmpty()) {
-            return;
-        }
-        long first = run.getFirst().header().baseOffset();
-        if (first < segments.logEndOffset()) {
-            // The log is empty, and begins within this batch.
-            segments.restartAt(first);
-        }
-        segments.append(
-                run.stream()
-                        .map(batch -> Pending.of(batch.header(), batch.bytes()))
-                        .toList(),
-                setting.clockMs().getAsLong());
-        queue.written(run.size());
-        run.forEach(batch -> batch.release().run());
-        run.clear();
-    }
-
-    /** Fails these operations, and those that have gathered behind them: they will not be written. */
-    private void giveUp(List<LogOperation> operations) {
-        IOException reason = failure == null ? new IOException("the log is closed") : failure;
-        List<LogOperation> all = new ArrayList<>(operations);
-        all.addAll(queue.abandon());
-        for (LogOperation operation : all) {
-            switch (operation) {
-                case LogOperation.Write write -> write.batch().release().run();
-                case LogOperation.Truncate cut -> cut.done().completeExceptionally(reason);
-                case LogOperation.Reset anew -> anew.done().completeExceptionally(reason);
-                case LogOperation.Trim trim -> {}
-                case LogOperation.Abort abort -> {}
-                case LogOperation.Keep keep -> {}
-            }
-        }
-    }
-
     /** Syncs what is in the page cache; appends go on meanwhile. */
     void sync() {
-        if (closed || failure != null) {
-            return;
-        }
-        try {
-            int before = truncations;
-            long end = segments.flush();
-            exclusively(() -> {
-                if (truncations == before) {
-                    recoveryPoint.reached(segments.newestBase(), startOffset.offset(), end);
-                }
-                return true;
-            });
-        } catch (IOException | RuntimeException e) {
-            if (!closed) {
-                fail(e);
-            }
-        }
+        writer.sync();
     }
 
     /** Writes the recovery point, soon; does nothing while a thread works on the files. */
     void noteRecoveryPoint() {
-        if (changing.tryLock()) {
-            try {
-                if (!closed && failure == null) {
-                    recoveryPoint.keepUp();
-                }
-            } finally {
-                changing.unlock();
-            }
-        }
+        writer.noteRecoveryPoint();
     }
 
     /** Changes segment files while no other thread does; empty when the log is closed or its disk has failed. */
     <T> Optional<T> exclusively(CleanableLog.Change<T> change) throws IOException {
-        changing.lock();
-        try {
-            return closed || failure != null ? Optional.empty() : Optional.of(change.run());
-        } finally {
-            changing.unlock();
-        }
+        return writer.exclusively(change);
     }
 
     /**
@@ -521,39 +345,25 @@ final class ReplicaLog implements Closeable {
      */
     @Override
     public void close() throws IOException {
-        changing.lock();
-        try {
-            if (closed) {
-                return;
-            }
-            List<LogOperation> rest = queue.takeAll();
-            if (failure != null) {
-                closed = true;
-                giveUp(rest);
-                segments.close();
-                aborted.close();
-                return;
-            }
-            try {
-                perform(rest);
-                segments.flush();
-                if (bytesSinceSnapshot > 0) {
-                    aborted.force();
-                    recoveryPoint.hasAborted(aborted.exists());
-                    snapshot().write(setting.files(), setting.directory());
-                }
-                segments.closeCleanly();
-                reachedEnd();
-                recoveryPoint.keepUp();
-            } catch (IOException | RuntimeException e) {
-                segments.close();
-                throw e;
-            } finally {
-                closed = true;
-                aborted.close();
-            }
-        } finally {
-            changing.unlock();
+        writer.close(() -> bytesSinceSnapshot > 0 ? Optional.of(snapshot()) : Optional.empty());
+    }
+
+    private final class InMemory implements LogFiles.Progress {
+        @Override
+        public void written(int batches) {
+            queue.written(batches);
+        }
+
+        @Override
+        public void truncated(long offset, ProducerLedger left) {
+            producers = left;
+            endOffset = offset;
+        }
+
+        @Override
+        public void reset(long offset, ProducerLedger known) {
+            truncated(offset, known);
+            wantedStart = offset;
         }
     }
 }

@@ -6,6 +6,8 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.PartitionProperties;
+import io.barnabas.log.journal.JournaledWrite;
+import io.barnabas.log.journal.LogIdentity;
 import io.barnabas.log.replication.rules.Effect;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaRules;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
@@ -76,7 +79,7 @@ final class ReplicaOpener {
             if (directories.incarnationOf(id).orElse(-1) < 0) {
                 directories.identify(id, stored.incarnation());
             }
-            ReplicaLog.Opened opened = openLog(id, replica);
+            ReplicaLog.Opened opened = openLog(id, stored.incarnation(), replica);
             ReplicaState state = ReplicaRules.restore(
                     new ReplicaId(config.nodeId(), stored.incarnation()),
                     stored.state(),
@@ -92,7 +95,7 @@ final class ReplicaOpener {
         return replica;
     }
 
-    private ReplicaLog.Opened openLog(UUID id, LocalReplica replica) throws IOException {
+    private ReplicaLog.Opened openLog(UUID id, long incarnation, LocalReplica replica) throws IOException {
         Path root = directories.filesOf(id).orElseThrow(() -> new IOException("its files are gone"));
         Path log = root.resolve(LocalReplica.LOG_DIRECTORY);
         Optional<byte[]> recoveryPoint = recoveryPoint(id, log);
@@ -104,13 +107,17 @@ final class ReplicaOpener {
                 new ReplicaLog.Setting(
                         config.files(),
                         log,
+                        id,
+                        incarnation,
                         RecoveryPoint.read(recoveryPoint, point -> directories.storeRecoveryPoint(id, point)),
                         directories.index(id, root),
                         config.flushMode(),
                         () -> dynamic.get().producerIdleMs(),
-                        environment.disk(),
-                        environment.clockMs()),
+                        environment.disks().of(id),
+                        environment.clockMs(),
+                        environment.metrics()),
                 SegmentLogConfig.of(replica.config(), environment.unpacking()),
+                environment.disks().replayOf(id),
                 new LogOwner(replica));
     }
 
@@ -151,7 +158,7 @@ final class ReplicaOpener {
                             StoredReplicaCodec.encode(
                                     self.incarnation(), created.state().stored()),
                             RecoveryPoint.NOTHING));
-            ReplicaLog.Opened opened = openLog(id, replica);
+            ReplicaLog.Opened opened = openLog(id, self.incarnation(), replica);
             if (opened.log().endOffset() > 0) {
                 throw new IOException("a new replica finds records of another one");
             }
@@ -172,6 +179,16 @@ final class ReplicaOpener {
         }
     }
 
+    /** Returns the writes that the journal keeps for a replica which could not be opened. */
+    private List<JournaledWrite> unreplayed(UUID id) throws IOException {
+        long truncations = RecoveryPoint.read(directories.recoveryPoint(id), point -> new CompletableFuture<>())
+                .truncations();
+        return environment
+                .disks()
+                .replayOf(id)
+                .writesOf(new LogIdentity(id, directories.incarnationOf(id).orElse(-1), truncations));
+    }
+
     /** Creates a replica from the files that its predecessor has left. */
     PartitionReplica salvage(PartitionSpec spec, ReplicaId self) {
         UUID id = spec.partitionId();
@@ -181,6 +198,7 @@ final class ReplicaOpener {
                     config.files(),
                     root.resolve(LocalReplica.LOG_DIRECTORY),
                     recoveryPoint(id, root.resolve(LocalReplica.LOG_DIRECTORY)),
+                    unreplayed(id),
                     spec);
             directories.index(id, root).clear();
             directories.renew(

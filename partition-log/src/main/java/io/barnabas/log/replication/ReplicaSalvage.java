@@ -1,14 +1,21 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.PartitionSpec;
+import io.barnabas.log.index.IndexSink;
+import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.replication.rules.LeaderHistory;
 import io.barnabas.log.replication.rules.LeaderHistory.Start;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.StoredState;
+import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.LogSalvage;
 import io.barnabas.log.segment.SegmentFiles;
+import io.barnabas.log.segment.SegmentLog;
+import io.barnabas.log.segment.SegmentLogConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,9 +42,15 @@ final class ReplicaSalvage {
      * Repairs a log as far as its files allow.
      *
      * @param recoveryPoint what is known of the log outside of its directory
+     * @param journaled the writes of the log that it has not been able to replay
      * @return the state that the replica is to store beside its log
      */
-    static StoredState run(SegmentFiles files, Path log, Optional<byte[]> recoveryPoint, PartitionSpec spec)
+    static StoredState run(
+            SegmentFiles files,
+            Path log,
+            Optional<byte[]> recoveryPoint,
+            List<JournaledWrite> journaled,
+            PartitionSpec spec)
             throws IOException {
         files.createDirectory(log);
         long start = 0;
@@ -50,7 +63,12 @@ final class ReplicaSalvage {
         } catch (IOException e) {
             LOG.warn("{}: {}; the log begins with what is there", log, e.getMessage());
         }
+        List<LogSalvage.Lost> lost = new ArrayList<>();
+        if (!journaled.isEmpty()) {
+            replay(files, log, start, journaled, lost);
+        }
         LogSalvage.Outcome left = LogSalvage.run(files, log, start, end);
+        lost.addAll(left.lost());
         StartOffsetFile.read(files, log).raiseTo(left.startOffset());
         LOG.warn(
                 "{}-{} goes on with what is left in {}: offsets {} to {}{}",
@@ -59,11 +77,40 @@ final class ReplicaSalvage {
                 log,
                 left.startOffset(),
                 left.endOffset() - 1,
-                left.lost().isEmpty() ? "" : "; what was at these is lost: " + left.lost());
+                lost.isEmpty()
+                        ? ""
+                        : "; what was at these is lost: "
+                                + lost.stream().distinct().toList());
         List<Start> epochs = left.epochs().stream()
                 .map(epoch -> new Start(epoch.epoch(), epoch.offset()))
                 .toList();
         LeaderHistory history = epochs.isEmpty() ? LeaderHistory.NEW : new LeaderHistory(epochs);
         return new StoredState(Math.max(spec.epoch(), history.lastEpoch()), history, spec.members());
+    }
+
+    /** Repairs the segments, and appends what the journal has beyond their end. */
+    private static void replay(
+            SegmentFiles files, Path log, long start, List<JournaledWrite> journaled, List<LogSalvage.Lost> lost)
+            throws IOException {
+        LogSalvage.Outcome left = LogSalvage.run(files, log, start, 0);
+        lost.addAll(left.lost());
+        int epoch = left.epochs().isEmpty() ? 0 : left.epochs().getLast().epoch();
+        SegmentLogConfig config = SegmentLogConfig.of(LogConfig.DEFAULT, DecompressionBudget.alone());
+        long nowMs = System.currentTimeMillis();
+        try (SegmentLog segments = SegmentLog.open(files, log, config, IndexSink.NONE, 0)) {
+            if (segments.logEndOffset() < start) {
+                segments.trimTo(start);
+            }
+            while (!JournaledWrite.replay(journaled, segments, start, nowMs)) {
+                long end = segments.logEndOffset();
+                long next = journaled.stream()
+                        .mapToLong(JournaledWrite::from)
+                        .filter(from -> from > end)
+                        .findFirst()
+                        .orElseThrow();
+                lost.add(new LogSalvage.Lost(end, next - 1));
+                segments.skipTo(next, epoch, nowMs);
+            }
+        }
     }
 }

@@ -41,6 +41,31 @@ final class WriteQueue {
         return taken;
     }
 
+    /** Whether the submitted operations only append batches, of at most this many bytes together. */
+    synchronized boolean hasSmallWrite(int mostBytes) {
+        long bytes = 0;
+        for (LogOperation operation : submitted) {
+            if (operation instanceof LogOperation.Write write) {
+                bytes += write.batch().header().sizeInBytes();
+            } else if (!(operation instanceof LogOperation.Abort || operation instanceof LogOperation.Keep)) {
+                return false;
+            }
+            if (bytes > mostBytes) {
+                return false;
+            }
+        }
+        return bytes > 0;
+    }
+
+    /**
+     * Removes and returns the submitted operations if they are a {@linkplain #hasSmallWrite small write}, else none.
+     *
+     * @param endOffset the end of the files; an empty log that begins within its first batch needs more than an append
+     */
+    synchronized List<LogOperation> takeSmallWrite(int mostBytes, long endOffset) {
+        return hasSmallWrite(mostBytes) && unwritten.getFirst().header().baseOffset() >= endOffset ? take() : List.of();
+    }
+
     /** Removes and returns all operations, also the staged ones. */
     synchronized List<LogOperation> takeAll() {
         submitted.addAll(staged);

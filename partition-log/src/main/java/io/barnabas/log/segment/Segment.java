@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +104,7 @@ final class Segment {
     }
 
     /** Appends batches. After a failure the segment is as it was before. */
-    void append(List<Pending> batches, long nowMs) throws IOException {
+    void append(List<Pending> batches, long nowMs, boolean withSpaceAhead) throws IOException {
         Extent before = extent;
         if (before.size() == 0) {
             firstAppendMs = nowMs;
@@ -117,7 +118,7 @@ final class Segment {
                 batches.stream().mapToInt(batch -> batch.header().sizeInBytes()).sum();
         long end = before.size() + written;
         if (end > fileSize) {
-            ByteBuffer space = SpaceAhead.after(end, written);
+            ByteBuffer space = withSpaceAhead ? SpaceAhead.after(end, written) : ByteBuffer.allocate(0);
             bytes.add(space);
             fileSize = end + space.remaining();
         }
@@ -206,12 +207,14 @@ final class Segment {
     }
 
     /** Syncs the file, so that all bytes written before the call are durable. */
-    void flush() throws IOException {
+    void flush(LongConsumer took) throws IOException {
         if (!dirty.getAndSet(false)) {
             return;
         }
         try {
+            long begunNs = System.nanoTime();
             sync();
+            took.accept(System.nanoTime() - begunNs);
         } catch (IOException | RuntimeException e) {
             dirty.set(true);
             throw e;

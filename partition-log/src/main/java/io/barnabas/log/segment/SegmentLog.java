@@ -112,6 +112,15 @@ public final class SegmentLog implements Compactable, Closeable {
      * @throws IllegalArgumentException when a batch begins before the one ahead of it ends; then nothing is written
      */
     public void append(List<Pending> batches, long nowMs) throws IOException {
+        append(batches, nowMs, true);
+    }
+
+    /** Appends as {@link #append} does, for a caller that will not flush soon: no {@link SpaceAhead} is written. */
+    public void appendJournaled(List<Pending> batches, long nowMs) throws IOException {
+        append(batches, nowMs, false);
+    }
+
+    private void append(List<Pending> batches, long nowMs, boolean withSpaceAhead) throws IOException {
         long expected = logEndOffset();
         for (Pending batch : batches) {
             if (batch.header().baseOffset() < expected) {
@@ -132,7 +141,7 @@ public final class SegmentLog implements Compactable, Closeable {
                 size += batches.get(to).header().sizeInBytes();
                 to++;
             } while (to < batches.size() && fits(batches.get(to), size, firstMs, nowMs));
-            active.append(batches.subList(from, to), nowMs);
+            active.append(batches.subList(from, to), nowMs, withSpaceAhead);
             from = to;
         }
     }
@@ -180,13 +189,18 @@ public final class SegmentLog implements Compactable, Closeable {
      * @return the offset below which everything is durable
      * @throws IOException when the disk failed; then nothing more may be claimed durable
      */
-    public synchronized long flush() throws IOException {
+    public long flush() throws IOException {
+        return flush(nanos -> {});
+    }
+
+    /** As {@link #flush()}; {@code took} is given the nanoseconds of each fsync of a segment. */
+    public synchronized long flush(LongConsumer took) throws IOException {
         List<Segment> all = segments.open();
         long end = all.getLast().extent().nextOffset();
         for (Segment segment : all) {
             if (segment.file().retain()) {
                 try {
-                    segment.flush();
+                    segment.flush(took);
                 } finally {
                     segment.file().release();
                 }

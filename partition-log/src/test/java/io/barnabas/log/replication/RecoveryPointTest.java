@@ -78,9 +78,11 @@ class RecoveryPointTest {
         isDiskFast = true;
         point.reached(0, 0, 9);
         point.cut(9);
-        assertThat(writes).hasSize(1);
+        assertThat(point.truncations())
+                .as("the journal may have records beyond the recovery point")
+                .isEqualTo(1);
         point.cut(4);
-        assertThat(writes).extracting(Write::endOffset).containsExactly(9L, 4L);
+        assertThat(writes).extracting(Write::endOffset).containsExactly(9L, 9L, 4L);
         assertThat(point.endOffset()).isEqualTo(4);
     }
 }

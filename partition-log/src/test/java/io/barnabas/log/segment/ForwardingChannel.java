@@ -9,11 +9,11 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 
 /** The file beneath, for others to put something between. Gathering writes go through {@link #write(ByteBuffer)}. */
-class ForwardingChannel extends FileChannel {
+public class ForwardingChannel extends FileChannel {
 
     private final FileChannel beneath;
 
-    ForwardingChannel(FileChannel beneath) {
+    public ForwardingChannel(FileChannel beneath) {
         this.beneath = beneath;
     }
 

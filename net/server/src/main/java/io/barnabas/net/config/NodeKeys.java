@@ -11,6 +11,7 @@ import static io.barnabas.net.config.ValueType.longInteger;
 import static io.barnabas.net.config.ValueType.text;
 import static io.barnabas.net.config.ValueType.word;
 
+import io.barnabas.log.journal.JournalConfig;
 import io.barnabas.metadata.rules.transaction.TransactionSettings;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -203,6 +204,11 @@ public final class NodeKeys {
     public static final Setting<Long> LOG_FLUSH_INTERVAL_MS =
             STORAGE.add("log.flush.interval.ms", longInteger(1, Integer.MAX_VALUE), 1000, """
             Interval at which the page cache's part of the logs is synced to disk with log.flush=async.""");
+    public static final Setting<Long> LOG_JOURNAL_BYTES =
+            STORAGE.add("log.journal.bytes", longInteger(0, 1L << 30), JournalConfig.DEFAULT_BYTES, """
+            Size to which the journal of each log directory may grow, from 2 MiB. One fsync of the journal makes the small
+            batches of all partitions durable. A larger one needs fewer checkpoints, and takes longer to replay after a crash.
+            With 0 there is no journal, and each partition syncs its own segment.""");
     public static final Setting<Long> LOG_INDEX_CACHE_BYTES =
             STORAGE.add("log.index.cache.bytes", longInteger(1 << 20), 32 << 20, """
             Memory for the index of all partitions: blocks that were read, and entries that are not in a file yet.""");

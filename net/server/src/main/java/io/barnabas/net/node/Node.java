@@ -1,6 +1,7 @@
 package io.barnabas.net.node;
 
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.journal.JournalConfig;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.replication.PartitionHostConfig;
 import io.barnabas.log.replication.ReplicaHost;
@@ -348,6 +349,7 @@ public final class Node implements AutoCloseable {
                 partition -> renew(quorum, partition),
                 TopicConfigs.resolve(Map.of(), config.broker().explicit()),
                 config.log().flush(),
+                JournalConfig.of(NodeKeys.LOG_JOURNAL_BYTES.in(config.broker().explicit())),
                 configAt(quorum.image()).host(storage, new QuorumLogStarts(quorum)),
                 config.log().retentionCheck().toMillis(),
                 config.log().scrub(),

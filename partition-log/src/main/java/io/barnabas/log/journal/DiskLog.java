@@ -1,0 +1,36 @@
+package io.barnabas.log.journal;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A log as its {@link DiskWriter} sees it. A log that was {@linkplain DiskWriter#add added} is worked on by one thread at a
+ * time, until {@link #roundEnded} or {@link #writeAndSync} has returned; it adds itself again when more has gathered by then.
+ */
+public interface DiskLog {
+
+    /** Whether all that waits is appends of at most this many bytes together. */
+    boolean hasSmallWrite(int mostBytes);
+
+    /**
+     * Writes what waits to the segments, without a sync, and adds it to a round.
+     *
+     * @param round null when the write need not be durable
+     * @return false when the log needs {@link #writeAndSync} instead: it has no small write, it is busy, or it has failed
+     */
+    boolean writeSmall(@Nullable Round round, int mostBytes);
+
+    /** Reports that the round of {@link #writeSmall} is durable. */
+    void roundEnded();
+
+    /** Carries out all that waits, and syncs the segments, also for a round that could not be written. May take long. */
+    void writeAndSync();
+
+    /**
+     * Makes the log independent of all entries that it has added to rounds so far: its segments are synced, or else it is
+     * durably marked as having lost records. May run beside the other methods.
+     *
+     * @throws IOException when neither was possible, so that the entries must be kept
+     */
+    void checkpoint() throws IOException;
+}

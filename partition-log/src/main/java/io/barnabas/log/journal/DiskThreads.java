@@ -1,0 +1,45 @@
+package io.barnabas.log.journal;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The threads of one log directory. A disk that hangs holds only its own.
+ *
+ * @param rounds the one thread that writes small batches and the journal
+ * @param syncs the threads of logs that sync their own segments; syncs of different files wait for the disk side by side
+ * @param checkpoints the threads that sync segments for checkpoints
+ */
+public record DiskThreads(Executor rounds, Executor syncs, Executor checkpoints) {
+
+    private static final int SYNC_THREADS = 8;
+    private static final int CHECKPOINT_THREADS = 4;
+    private static final long IDLE_SECONDS = 10;
+
+    /** Creates threads that start when there is work and end when there is none, so that they need not be closed. */
+    public static DiskThreads named(String disk) {
+        return new DiskThreads(
+                pool("log-journal-" + disk, 1),
+                pool("log-disk-" + disk, SYNC_THREADS),
+                pool("log-checkpoint-" + disk, CHECKPOINT_THREADS));
+    }
+
+    private static Executor pool(String name, int threads) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads,
+                threads,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name(name + "-", 0).factory());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    /** Whether a log waits for one of the {@link #syncs} threads. */
+    boolean isSyncWanted() {
+        return !(syncs instanceof ThreadPoolExecutor pool) || !pool.getQueue().isEmpty();
+    }
+}

@@ -1,0 +1,250 @@
+package io.barnabas.log.journal;
+
+import io.barnabas.log.FlushMode;
+import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.log.segment.DiskFault;
+import io.barnabas.log.segment.SegmentFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the logs of one log directory. One thread takes the small writes of all logs in rounds, and makes each round durable
+ * with one fsync of the journal. All else goes to other threads, where each log syncs its own segments.
+ *
+ * <p>The journal is only ever the faster way. While it is full, has failed, or may not be used, logs sync their segments.
+ */
+public final class DiskWriter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskWriter.class);
+
+    private final Disk disk;
+    private final Settings settings;
+    private final DiskThreads threads;
+    private final LogMetrics metrics;
+    private final Runnable afterRound;
+    private final Queue<DiskLog> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isAwake = new AtomicBoolean();
+    /** Whether the journal has failed or ended, so that no round may be written. */
+    private volatile boolean suspended;
+
+    // These belong to the thread of the rounds.
+    private final List<DiskLog> inRound = new ArrayList<>();
+    private @Nullable Round round;
+    private @Nullable Journal journal;
+    private CompletableFuture<Void> ending = CompletableFuture.completedFuture(null);
+    private boolean closed;
+
+    /**
+     * A log directory.
+     *
+     * @param journal the directory of the journal's files
+     * @param marks stores the journal's mark, outside of that directory
+     * @param usableBytes returns the free space
+     */
+    public record Disk(SegmentFiles files, Path journal, JournalMark.Store marks, LongSupplier usableBytes) {}
+
+    /**
+     * The settings of a writer.
+     *
+     * @param mayJournal whether a journal may be begun: the feature level has it, and no earlier journal is still needed
+     */
+    public record Settings(FlushMode flushMode, JournalConfig journal, BooleanSupplier mayJournal) {}
+
+    /** @param afterRound run when all logs of a round have been told that it has ended */
+    public DiskWriter(Disk disk, Settings settings, DiskThreads threads, LogMetrics metrics, Runnable afterRound) {
+        this.disk = disk;
+        this.settings = settings;
+        this.threads = threads;
+        this.metrics = metrics;
+        this.afterRound = afterRound;
+    }
+
+    /** Takes a log that has something to write. A round begins only with {@link #wake}, so that it has all logs of a request. */
+    public void add(DiskLog log) {
+        if (isForRound(log)) {
+            waiting.add(log);
+        } else {
+            threads.syncs().execute(log::writeAndSync);
+        }
+    }
+
+    private boolean isForRound(DiskLog log) {
+        if (!log.hasSmallWrite(settings.journal().smallWriteBytes())) {
+            return false;
+        }
+        if (suspended) {
+            metrics.bypassedFailedJournal.increment();
+            return false;
+        }
+        return settings.flushMode() == FlushMode.ASYNC
+                || settings.journal().fileBytes() > 0 && settings.mayJournal().getAsBoolean();
+    }
+
+    /** Begins a round with the logs that were added, unless one is under way: then they share the next. */
+    public void wake() {
+        if (!waiting.isEmpty() && !isAwake.getAndSet(true)) {
+            threads.rounds().execute(this::runRound);
+        }
+    }
+
+    /**
+     * Whether a log that has more to write should stay on its thread for syncs. Waking another thread for each sync costs more
+     * than a small write.
+     */
+    public boolean mayStay(DiskLog log) {
+        return !threads.isSyncWanted() && !isForRound(log);
+    }
+
+    /** The thread for what follows a wait of a log that syncs its own segments. */
+    public Executor syncs() {
+        return threads.syncs();
+    }
+
+    private void runRound() {
+        try {
+            if (settings.flushMode() == FlushMode.SYNC) {
+                writeDurably();
+            } else {
+                gather(null);
+                inRound.forEach(DiskLog::roundEnded);
+            }
+        } finally {
+            inRound.clear();
+            afterRound.run();
+            isAwake.set(false);
+            wake();
+        }
+    }
+
+    private void writeDurably() {
+        Journal open = journal();
+        if (open == null) {
+            for (DiskLog log = waiting.poll(); log != null; log = waiting.poll()) {
+                threads.syncs().execute(log::writeAndSync);
+            }
+            return;
+        }
+        Round next = emptyRound();
+        gather(next);
+        if (inRound.isEmpty() || append(open, next)) {
+            inRound.forEach(DiskLog::roundEnded);
+        } else {
+            inRound.forEach(log -> threads.syncs().execute(log::writeAndSync));
+        }
+    }
+
+    private void gather(@Nullable Round into) {
+        int small = settings.journal().smallWriteBytes();
+        while (into == null || into.hasRoomFor(small)) {
+            DiskLog log = waiting.poll();
+            if (log == null) {
+                return;
+            } else if (log.writeSmall(into, small)) {
+                inRound.add(log);
+            } else {
+                threads.syncs().execute(log::writeAndSync);
+            }
+        }
+    }
+
+    private boolean append(Journal open, Round full) {
+        try {
+            if (open.append(full, inRound)) {
+                return true;
+            }
+            metrics.bypassedFullJournal.add(inRound.size());
+        } catch (IOException e) {
+            suspend(e);
+        }
+        return false;
+    }
+
+    private Round emptyRound() {
+        if (round == null) {
+            round = new Round(settings.journal().roundBytes());
+        }
+        round.clear();
+        return round;
+    }
+
+    /** Returns the journal, which is begun with the first small write; null when none may be written. */
+    private @Nullable Journal journal() {
+        if (journal == null && !suspended) {
+            try {
+                journal = Journal.begin(disk, settings.journal(), threads, metrics, emptyRound());
+            } catch (IOException e) {
+                suspend(e);
+            }
+        }
+        return suspended ? null : journal;
+    }
+
+    private void suspend(IOException cause) {
+        LOG.error(
+                "the journal in {} cannot be written: {}. Each log syncs its own segments, which is slower; the journal is "
+                        + "tried again later",
+                disk.journal(),
+                DiskFault.reasonOf(cause));
+        suspended = true;
+        ending = end();
+    }
+
+    /** Ends the journal. A journal that failed to begin may have stored its mark all the same. */
+    private CompletableFuture<Void> end() {
+        return journal == null ? disk.marks().store(null) : journal.end();
+    }
+
+    /** Begins a checkpoint, or tries a journal again that has failed. Called every {@link JournalConfig#checkpointMs}. */
+    public void tick() {
+        threads.rounds().execute(() -> {
+            if (closed) {
+                return;
+            }
+            if (suspended) {
+                resume();
+            } else if (journal != null) {
+                try {
+                    journal.checkpoint(emptyRound());
+                } catch (IOException e) {
+                    suspend(e);
+                }
+            }
+        });
+    }
+
+    private void resume() {
+        if (ending.isCompletedExceptionally()) {
+            ending = end();
+        } else if (ending.isDone()) {
+            journal = null;
+            suspended = false;
+        }
+    }
+
+    /** Ends the journal with a checkpoint; completes when it is not needed any more. Logs sync their segments from now on. */
+    public CompletableFuture<Void> close() {
+        return CompletableFuture.supplyAsync(
+                        () -> {
+                            if (!suspended && journal != null || ending.isCompletedExceptionally()) {
+                                ending = end();
+                            }
+                            closed = true;
+                            suspended = true;
+                            return ending;
+                        },
+                        threads.rounds())
+                .thenCompose(ended -> ended);
+    }
+}

@@ -1,0 +1,163 @@
+package io.barnabas.log.journal;
+
+import io.barnabas.log.segment.DiskFault;
+import io.barnabas.log.segment.SegmentFiles;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * The contents of a journal that was left by a crash. Every block of both files is looked at. The rounds from the mark on must
+ * follow each other without a gap: each was synced before the next was written, so only the last one can be torn.
+ *
+ * <p>The batches stay in the files until they are asked for. Any number of threads may read.
+ */
+public final class JournalScan implements Closeable {
+
+    private final Path directory;
+    private final Map<Integer, FileChannel> channels = new HashMap<>();
+    private final Map<UUID, List<Round.Entry>> entries = new HashMap<>();
+    private Optional<String> damage = Optional.empty();
+
+    private JournalScan(Path directory) {
+        this.directory = directory;
+    }
+
+    /**
+     * Reads a journal.
+     *
+     * @throws IOException when its files are there and cannot be read, which may pass
+     */
+    public static JournalScan read(SegmentFiles files, Path directory, JournalMark mark) throws IOException {
+        JournalScan scan = new JournalScan(directory);
+        try {
+            SortedMap<Long, List<Round.Entry>> rounds = new TreeMap<>();
+            scan.readFile(files, 0, mark, rounds);
+            scan.readFile(files, 1, mark, rounds);
+            scan.collect(mark, rounds);
+            return scan;
+        } catch (IOException e) {
+            scan.close();
+            throw new IOException("the journal in " + directory + " cannot be read: " + DiskFault.reasonOf(e), e);
+        }
+    }
+
+    private void readFile(SegmentFiles files, int file, JournalMark mark, Map<Long, List<Round.Entry>> rounds)
+            throws IOException {
+        Path path = JournalFiles.fileOf(directory, file);
+        if (!exists(files, path)) {
+            damaged(path + " is missing");
+            return;
+        }
+        FileChannel channel = files.open(path);
+        channels.put(file, channel);
+        long size = channel.size();
+        if (size < mark.bytesOf(file)) {
+            damaged(path + " has " + size + " bytes instead of " + mark.bytesOf(file));
+        }
+        for (long at = 0; at + Round.HEADER <= size; ) {
+            ByteBuffer header = read(channel, at, Round.HEADER);
+            boolean isNeeded = Round.journalIdOf(header) == mark.id()
+                    && Round.sequenceOf(header) >= mark.firstRound()
+                    && Round.sizeOf(header) <= Math.min(size - at, JournalConfig.ROUND_BYTES);
+            ByteBuffer round = isNeeded ? read(channel, at, (int) Round.sizeOf(header)) : header;
+            if (isNeeded && Round.isIntact(round)) {
+                List<Round.Entry> found = new ArrayList<>();
+                for (round.position(Round.HEADER); round.hasRemaining(); ) {
+                    found.add(Round.readEntry(round, file, at));
+                }
+                rounds.put(Round.sequenceOf(header), found);
+                at += Round.padded(round.limit());
+            } else {
+                at += Round.BLOCK;
+            }
+        }
+    }
+
+    private boolean exists(SegmentFiles files, Path file) throws IOException {
+        try {
+            return files.list(directory).contains(file);
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return false;
+        }
+    }
+
+    private void collect(JournalMark mark, SortedMap<Long, List<Round.Entry>> rounds) {
+        long missing = mark.firstRound();
+        while (rounds.containsKey(missing)) {
+            missing++;
+        }
+        if (rounds.isEmpty() || missing < rounds.lastKey()) {
+            damaged("round " + missing + " in " + directory + " is damaged or missing");
+        }
+        for (List<Round.Entry> round : rounds.values()) {
+            for (Round.Entry entry : round) {
+                entries.computeIfAbsent(entry.log().partition(), _ -> new ArrayList<>())
+                        .add(entry);
+            }
+        }
+    }
+
+    private void damaged(String reason) {
+        damage = damage.or(() -> Optional.of(reason));
+    }
+
+    private static ByteBuffer read(FileChannel channel, long position, int size) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(size);
+        while (bytes.hasRemaining()) {
+            if (channel.read(bytes, position + bytes.position()) < 0) {
+                throw new EOFException("a file became shorter while it was read");
+            }
+        }
+        return bytes.flip();
+    }
+
+    /** Why batches that were durable may be missing; empty when the journal is whole. */
+    public Optional<String> damage() {
+        return damage;
+    }
+
+    /** The partitions that have entries. */
+    public Set<UUID> partitions() {
+        return entries.keySet();
+    }
+
+    /** Whether there are entries for a replica, whether or not its log was truncated since. */
+    public boolean hasEntries(UUID partition, long incarnation) {
+        return entries.getOrDefault(partition, List.of()).stream()
+                .anyMatch(entry -> entry.log().incarnation() == incarnation);
+    }
+
+    /** Returns the writes of a log that are in the journal, oldest first. */
+    public List<JournaledWrite> writesOf(LogIdentity log) {
+        return entries.getOrDefault(log.partition(), List.of()).stream()
+                .filter(entry -> entry.log().equals(log))
+                .map(entry -> new JournaledWrite(
+                        entry.from(),
+                        entry.to(),
+                        () -> read(Objects.requireNonNull(channels.get(entry.file())), entry.position(), entry.size())))
+                .toList();
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (FileChannel channel : channels.values()) {
+            channel.close();
+        }
+    }
+}

@@ -1,0 +1,16 @@
+/**
+ * The writers of the log directories, and their journals. Segments remain the log; the journal only makes the small batches of
+ * many logs durable with one fsync, and is read only after a crash.
+ *
+ * <pre>
+ *   small writes of all logs --> segments (page cache) --> one round in the journal --> fsync --> durable
+ *   other changes of one log --> its segments --> fsync of these --> durable
+ *   checkpoint: fsync the segments of a journal file's logs, store the mark, reuse the file
+ * </pre>
+ *
+ * {@link io.barnabas.log.journal.DiskWriter} runs the rounds, and {@link io.barnabas.log.journal.JournalScan} reads them back.
+ */
+@NullMarked
+package io.barnabas.log.journal;
+
+import org.jspecify.annotations.NullMarked;

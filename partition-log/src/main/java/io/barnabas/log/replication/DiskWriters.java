@@ -1,0 +1,128 @@
+package io.barnabas.log.replication;
+
+import io.barnabas.log.directory.LogDirectories;
+import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.journal.DiskThreads;
+import io.barnabas.log.journal.DiskWriter;
+import io.barnabas.log.metrics.LogMetrics;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The {@link DiskWriter} of each log directory of a node, and the journals that a crash has left there. */
+final class DiskWriters implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskWriters.class);
+    private static final long CLOSE_TIMEOUT_MS = 10_000;
+
+    private final PartitionHostConfig config;
+    private final LogDirectories directories;
+    private final LogMetrics metrics;
+    private final Runnable afterRound;
+    private final Map<LogDirectory, DiskWriter> writers = new ConcurrentHashMap<>();
+    /** The journals from before the start that are still needed. No new one begins in their directories. */
+    private final Map<LogDirectory, JournalRecovery> left = new ConcurrentHashMap<>();
+
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("log-checkpoint-timer").factory());
+
+    /** @param afterRound as for {@link DiskWriter} */
+    DiskWriters(PartitionHostConfig config, LogDirectories directories, LogMetrics metrics, Runnable afterRound) {
+        this.config = config;
+        this.directories = directories;
+        this.metrics = metrics;
+        this.afterRound = afterRound;
+    }
+
+    /** Reads the journals that a crash has left; before any replica is opened. A directory whose journal cannot be read fails. */
+    void readJournals() {
+        for (LogDirectory directory : directories.online()) {
+            try {
+                JournalRecovery.of(directory, directories, config.files())
+                        .ifPresent(recovery -> left.put(directory, recovery));
+            } catch (IOException e) {
+                directories.takeOffline(directory, String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    /** Returns what a replica's log has to replay when it is opened. */
+    ReplicaLog.Replay replayOf(UUID partition) {
+        return directories
+                .of(partition)
+                .map(left::get)
+                .<ReplicaLog.Replay>map(recovery -> recovery)
+                .orElse(ReplicaLog.Replay.NOTHING);
+    }
+
+    /** Gives up the journals that were replayed, and begins the checkpoints; after all replicas were opened. */
+    void start() {
+        releaseJournals();
+        left.forEach((directory, recovery) -> LOG.warn(
+                "the journal of {} is kept for {} replicas that could not be opened. Until they are repaired, or the node "
+                        + "restarts and opens them, each log there syncs its own segments, which is slower",
+                directory,
+                recovery.unreplayed().size()));
+        long intervalMs = config.journal().checkpointMs();
+        timer.scheduleWithFixedDelay(
+                () -> {
+                    writers.values().forEach(DiskWriter::tick);
+                    releaseJournals();
+                },
+                intervalMs,
+                intervalMs,
+                TimeUnit.MILLISECONDS);
+    }
+
+    private void releaseJournals() {
+        for (LogDirectory directory : Set.copyOf(left.keySet())) {
+            left.computeIfPresent(directory, (_, recovery) -> recovery.release() ? null : recovery);
+        }
+    }
+
+    /** Returns the writer of the log directory in which a replica is. */
+    DiskWriter of(UUID partition) throws IOException {
+        LogDirectory directory =
+                directories.of(partition).orElseThrow(() -> new IOException("its log directory is not among log.dirs"));
+        return writers.computeIfAbsent(directory, this::newWriter);
+    }
+
+    private DiskWriter newWriter(LogDirectory directory) {
+        return new DiskWriter(
+                new DiskWriter.Disk(
+                        config.files(), directory.journal(), directory::storeJournalMark, directory::usableBytes),
+                new DiskWriter.Settings(
+                        config.flushMode(),
+                        config.journal(),
+                        () -> config.features().journal().getAsBoolean() && !left.containsKey(directory)),
+                DiskThreads.named(String.valueOf(directories.online().indexOf(directory))),
+                metrics,
+                afterRound);
+    }
+
+    /** Ends the journals, after the replicas were closed. One that cannot be ended is replayed at the next start. */
+    @Override
+    public void close() {
+        timer.shutdown();
+        try {
+            CompletableFuture.allOf(
+                            writers.values().stream().map(DiskWriter::close).toArray(CompletableFuture[]::new))
+                    .get(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn("the last checkpoint did not succeed, so the next start replays the journal: {}", e.toString());
+        }
+        left.values().forEach(JournalRecovery::close);
+    }
+}

@@ -1,0 +1,126 @@
+package io.barnabas.log.replication;
+
+import io.barnabas.log.directory.LogDirectories;
+import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.journal.JournalMark;
+import io.barnabas.log.journal.JournalScan;
+import io.barnabas.log.journal.JournaledWrite;
+import io.barnabas.log.journal.LogIdentity;
+import io.barnabas.log.segment.SegmentFiles;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The journal that a crash has left in one log directory. It is kept until every replica with entries has replayed them or has
+ * been replaced: a replica that cannot be opened today, on a full disk for example, needs them at a later start.
+ */
+final class JournalRecovery implements ReplicaLog.Replay {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
+
+    private final LogDirectory directory;
+    private final LogDirectories directories;
+    private final JournalScan scan;
+    private final Set<UUID> replayed = ConcurrentHashMap.newKeySet();
+    private volatile boolean closed;
+
+    private JournalRecovery(LogDirectory directory, LogDirectories directories, JournalScan scan) {
+        this.directory = directory;
+        this.directories = directories;
+        this.scan = scan;
+    }
+
+    /** Reads a directory's journal; empty when none is needed. If it is damaged, all replicas there are marked as incomplete. */
+    static Optional<JournalRecovery> of(LogDirectory directory, LogDirectories directories, SegmentFiles files)
+            throws IOException {
+        Optional<byte[]> mark = directory.journalMark();
+        if (mark.isEmpty()) {
+            return Optional.empty();
+        }
+        JournalScan scan = JournalScan.read(files, directory.journal(), JournalMark.decode(mark.get()));
+        JournalRecovery recovery = new JournalRecovery(directory, directories, scan);
+        try {
+            if (scan.damage().isPresent()) {
+                recovery.loseAll(scan.damage().get());
+            }
+            return Optional.of(recovery);
+        } catch (IOException e) {
+            recovery.close();
+            throw e;
+        }
+    }
+
+    /** Nothing tells which replicas had entries in what is lost, so it may be any. */
+    private void loseAll(String damage) throws IOException {
+        LOG.error(
+                "the journal of {} is damaged: {}. Its replicas may lack acknowledged records, and stop until they are repaired",
+                directory,
+                damage);
+        List<CompletableFuture<Void>> marked = new ArrayList<>();
+        for (UUID id : directories.replicasOf(directory)) {
+            marked.add(RecoveryPoint.read(
+                            directories.recoveryPoint(id), point -> directories.storeRecoveryPoint(id, point))
+                    .lose("the journal of its log directory was damaged: " + damage));
+        }
+        for (CompletableFuture<Void> each : marked) {
+            RecoveryPoint.await(each);
+        }
+    }
+
+    @Override
+    public List<JournaledWrite> writesOf(LogIdentity log) {
+        return closed || replayed.contains(log.partition()) ? List.of() : scan.writesOf(log);
+    }
+
+    @Override
+    public void done(UUID partition) {
+        replayed.add(partition);
+    }
+
+    /** The replicas that still need the journal. */
+    List<UUID> unreplayed() {
+        return scan.partitions().stream()
+                .filter(id -> !replayed.contains(id))
+                .filter(id -> directories.of(id).equals(Optional.of(directory)))
+                .filter(id -> {
+                    long incarnation = directories.incarnationOf(id).orElse(-1);
+                    return incarnation < 0 || scan.hasEntries(id, incarnation);
+                })
+                .toList();
+    }
+
+    /** Removes the journal's mark, unless a replica needs it; returns whether a new journal may begin. */
+    boolean release() {
+        // A damaged journal is not kept: at the next start it would stop the replicas that were repaired since.
+        if (directory.offline().isPresent()
+                || scan.damage().isEmpty() && !unreplayed().isEmpty()) {
+            return false;
+        }
+        try {
+            directory.storeJournalMark(null).join();
+        } catch (CompletionException e) {
+            LOG.warn("the mark of the journal of {} cannot be removed: {}", directory, e.getMessage());
+            return false;
+        }
+        close();
+        return true;
+    }
+
+    void close() {
+        closed = true;
+        try {
+            scan.close();
+        } catch (IOException e) {
+            LOG.warn("closing the journal of {} failed: {}", directory, e.getMessage());
+        }
+    }
+}

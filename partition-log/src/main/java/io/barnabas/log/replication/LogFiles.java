@@ -1,0 +1,280 @@
+package io.barnabas.log.replication;
+
+import io.barnabas.log.journal.LogIdentity;
+import io.barnabas.log.rules.ProducerLedger;
+import io.barnabas.log.segment.AbortedTransactions;
+import io.barnabas.log.segment.Pending;
+import io.barnabas.log.segment.SegmentLog;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out a log's operations on its files, in an order that a crash may interrupt anywhere. Only appends may be durable in
+ * the journal alone; every other change begins with a sync of the segments.
+ *
+ * <p>One thread at a time calls the methods, except for {@link #sync} and those that only return a value.
+ */
+final class LogFiles {
+
+    private static final long NONE = -1;
+
+    private final ReplicaLog.Setting setting;
+    private final SegmentLog segments;
+    private final StartOffsetFile startOffset;
+    private final AbortedTransactions aborted;
+    private final RecoveryPoint recoveryPoint;
+    private final Progress progress;
+
+    /** How often records were removed from the end since the log was opened. */
+    private volatile int truncations;
+    /** The end of the batches that may be durable in the journal only; {@link #NONE} when the segments have all. */
+    private long journaledEnd = NONE;
+    /** A snapshot that is written once the segments are synced up to its offset. */
+    private @Nullable ProducerSnapshot dueSnapshot;
+
+    /** Keeps the log's part in memory in step with the files. */
+    interface Progress {
+        /** The oldest batches that were in memory only are in the files. */
+        void written(int batches);
+
+        /** The log was truncated, and has these producers now. */
+        void truncated(long endOffset, ProducerLedger producers);
+
+        /** The log has begun anew at an offset. */
+        void reset(long offset, ProducerLedger producers);
+    }
+
+    LogFiles(
+            ReplicaLog.Setting setting,
+            SegmentLog segments,
+            StartOffsetFile startOffset,
+            AbortedTransactions aborted,
+            Progress progress) {
+        this.setting = setting;
+        this.segments = segments;
+        this.startOffset = startOffset;
+        this.aborted = aborted;
+        this.recoveryPoint = setting.recoveryPoint();
+        this.progress = progress;
+    }
+
+    SegmentLog segments() {
+        return segments;
+    }
+
+    AbortedTransactions aborted() {
+        return aborted;
+    }
+
+    long startOffset() {
+        return startOffset.offset();
+    }
+
+    int truncations() {
+        return truncations;
+    }
+
+    LogIdentity identity() {
+        return setting.identity();
+    }
+
+    /**
+     * Carries out the operations of a small write, without a sync, and returns its batches.
+     *
+     * @param isJournaled whether the caller makes the batches durable in the journal
+     */
+    List<LogBatch> append(List<LogOperation> operations, boolean isJournaled) throws IOException {
+        List<LogBatch> batches = new ArrayList<>(operations.size());
+        for (LogOperation operation : operations) {
+            switch (operation) {
+                case LogOperation.Write write -> batches.add(write.batch());
+                case LogOperation.Abort abort -> aborted.add(abort.transaction(), abort.laterBeginFrom());
+                case LogOperation.Keep keep -> dueSnapshot = keep.snapshot();
+                default -> throw new IllegalArgumentException(operation + " is not part of a small write");
+            }
+        }
+        segments.appendJournaled(pending(batches), setting.clockMs().getAsLong());
+        written(batches);
+        if (isJournaled) {
+            journaledEnd = segments.logEndOffset();
+        }
+        return batches;
+    }
+
+    /** Carries out operations of any kind. The last appends are not synced. */
+    void perform(List<LogOperation> operations) throws IOException {
+        List<LogBatch> run = new ArrayList<>(operations.size());
+        for (LogOperation operation : operations) {
+            if (!(operation instanceof LogOperation.Write)) {
+                write(run);
+            }
+            switch (operation) {
+                case LogOperation.Write write -> run.add(write.batch());
+                case LogOperation.Abort abort -> aborted.add(abort.transaction(), abort.laterBeginFrom());
+                case LogOperation.Trim trim -> trim(trim.startOffset());
+                case LogOperation.Truncate cut -> truncate(cut.endOffset());
+                case LogOperation.Reset anew -> resetTo(anew.beginning());
+                case LogOperation.Keep keep -> {
+                    synced(sync());
+                    keep(keep.snapshot());
+                }
+            }
+        }
+        write(run);
+    }
+
+    private void write(List<LogBatch> run) throws IOException {
+        if (run.isEmpty()) {
+            return;
+        }
+        long first = run.getFirst().header().baseOffset();
+        if (first < segments.logEndOffset()) {
+            // The log is empty, and begins within this batch.
+            segments.restartAt(first);
+        }
+        segments.append(pending(run), setting.clockMs().getAsLong());
+        written(run);
+        run.clear();
+    }
+
+    private static List<Pending> pending(List<LogBatch> batches) {
+        List<Pending> pending = new ArrayList<>(batches.size());
+        for (LogBatch batch : batches) {
+            pending.add(Pending.of(batch.header(), batch.bytes()));
+        }
+        return pending;
+    }
+
+    private void written(List<LogBatch> batches) {
+        progress.written(batches.size());
+        for (LogBatch batch : batches) {
+            batch.release().run();
+        }
+    }
+
+    private void trim(long offset) throws IOException {
+        syncJournaled();
+        startOffset.raiseTo(offset);
+        segments.trimTo(offset);
+        aborted.trim(offset);
+    }
+
+    private void truncate(long endOffset) throws IOException {
+        beginTruncation(endOffset);
+        ProducerSnapshot.deleteAbove(setting.files(), setting.directory(), endOffset);
+        segments.truncateTo(endOffset);
+        ProducerSnapshot newest = LogReplay.newestSnapshot(setting.files(), setting.directory());
+        progress.truncated(endOffset, LogReplay.of(newest, segments, aborted, setting.clockMs()));
+        truncations++;
+    }
+
+    private void resetTo(ProducerSnapshot beginning) throws IOException {
+        long offset = beginning.offset();
+        beginTruncation(0);
+        ProducerSnapshot.deleteAbove(setting.files(), setting.directory(), -1);
+        if (offset >= startOffset.offset()) {
+            startOffset.raiseTo(offset);
+        } else {
+            startOffset.moveTo(offset);
+        }
+        segments.restartAt(offset);
+        aborted.cut(0);
+        beginning.write(setting.files(), setting.directory());
+        recoveryPoint.resetTo(offset);
+        progress.reset(offset, beginning.producers().copy());
+        truncations++;
+    }
+
+    /** Gives the log another identity, so that no replay revives what is removed. What stays must be in the segments before. */
+    private void beginTruncation(long endOffset) throws IOException {
+        syncJournaled();
+        dueSnapshot = null;
+        recoveryPoint.cut(endOffset);
+    }
+
+    /** Syncs the segments, and returns the offset up to which they are durable. May run beside the other methods. */
+    long sync() throws IOException {
+        return segments.flush(setting.metrics().segmentSync::record);
+    }
+
+    /**
+     * Notes that the segments are durable up to an offset.
+     *
+     * @return as {@link RecoveryPoint#reached}
+     */
+    CompletableFuture<Void> synced(long endOffset) throws IOException {
+        if (endOffset >= journaledEnd) {
+            journaledEnd = NONE;
+        }
+        ProducerSnapshot due = dueSnapshot;
+        if (due != null && due.offset() <= endOffset) {
+            dueSnapshot = null;
+            keep(due);
+        }
+        return recoveryPoint.reached(segments.newestBase(), startOffset.offset(), endOffset);
+    }
+
+    /** Syncs the segments if batches are durable in the journal only. */
+    void syncJournaled() throws IOException {
+        if (journaledEnd != NONE) {
+            synced(sync());
+        }
+    }
+
+    private void keep(ProducerSnapshot snapshot) throws IOException {
+        aborted.force();
+        recoveryPoint.hasAborted(aborted.exists());
+        snapshot.write(setting.files(), setting.directory());
+    }
+
+    /**
+     * Makes a log that has failed independent of the journal. If its segments cannot be synced, the recovery point says that
+     * records are lost, and the replica never runs on these files again.
+     *
+     * @param failure why the log has failed; after a failed sync, another one would prove nothing
+     */
+    void leaveJournal(@Nullable IOException failure) throws IOException {
+        if (journaledEnd == NONE) {
+            return;
+        }
+        IOException loss = RepairMark.isDue(failure) ? failure : null;
+        if (loss == null) {
+            try {
+                sync();
+            } catch (IOException e) {
+                loss = e;
+            }
+        }
+        if (loss != null) {
+            RecoveryPoint.await(recoveryPoint.lose("its segments could not be synced: " + loss.getMessage()));
+        }
+        journaledEnd = NONE;
+    }
+
+    /**
+     * Syncs and closes the segments, so that the next start needs no recovery.
+     *
+     * @param last the producers at the log's end; empty when the newest snapshot has them
+     */
+    void closeCleanly(Optional<ProducerSnapshot> last) throws IOException {
+        synced(sync());
+        if (last.isPresent()) {
+            keep(last.get());
+        }
+        segments.closeCleanly();
+        recoveryPoint.keepUp();
+    }
+
+    /** Closes the files as they are. */
+    void close() throws IOException {
+        try {
+            segments.close();
+        } finally {
+            aborted.close();
+        }
+    }
+}

@@ -1,0 +1,314 @@
+package io.barnabas.log.replication;
+
+import io.barnabas.log.FlushMode;
+import io.barnabas.log.compact.CleanableLog;
+import io.barnabas.log.journal.DiskLog;
+import io.barnabas.log.journal.DiskWriter;
+import io.barnabas.log.journal.Round;
+import io.barnabas.log.segment.SegmentLog;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings the operations of a {@link ReplicaLog} to the disk, on the threads of its {@link DiskWriter}, and reports to the replica
+ * how far the log is durable: in synced segments, or in the synced journal.
+ */
+final class LogWriter implements DiskLog {
+
+    private final ReplicaLog.Setting setting;
+    private final LogFiles files;
+    private final SegmentLog segments;
+    private final WriteQueue queue;
+    private final ReplicaLog.Owner owner;
+    /** Held by the thread that changes files. */
+    private final ReentrantLock changing = new ReentrantLock();
+
+    /** The log's end after its write in the round that is under way. */
+    private long roundEnd;
+
+    private volatile boolean closed;
+    /** Why the disk is no longer trusted. */
+    private volatile @Nullable IOException failure;
+    /** Why a closed log still needs its entries in the journal. */
+    private volatile @Nullable IOException unreleased;
+
+    LogWriter(ReplicaLog.Setting setting, LogFiles files, WriteQueue queue, ReplicaLog.Owner owner) {
+        this.setting = setting;
+        this.files = files;
+        this.segments = files.segments();
+        this.queue = queue;
+        this.owner = owner;
+    }
+
+    private boolean isUsable() {
+        return !closed && failure == null;
+    }
+
+    @Override
+    public boolean hasSmallWrite(int mostBytes) {
+        return queue.hasSmallWrite(mostBytes);
+    }
+
+    @Override
+    public boolean writeSmall(@Nullable Round round, int mostBytes) {
+        if (!changing.tryLock()) {
+            return false;
+        }
+        List<LogOperation> operations = List.of();
+        try {
+            operations = isUsable() ? queue.takeSmallWrite(mostBytes, segments.logEndOffset()) : List.of();
+            if (operations.isEmpty()) {
+                return false;
+            }
+            long from = segments.logEndOffset();
+            List<LogBatch> batches = files.append(operations, round != null);
+            roundEnd = segments.logEndOffset();
+            if (round != null) {
+                addTo(round, from, batches);
+            }
+            return true;
+        } catch (IOException | RuntimeException e) {
+            fail(e);
+            drop(operations);
+            return false;
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    private void addTo(Round round, long from, List<LogBatch> batches) {
+        int size = 0;
+        for (LogBatch batch : batches) {
+            size += batch.header().sizeInBytes();
+        }
+        ByteBuffer entry = round.add(files.identity(), from, roundEnd, size);
+        for (LogBatch batch : batches) {
+            batch.copyTo(entry);
+        }
+    }
+
+    @Override
+    public void roundEnded() {
+        owner.flushed(files.startOffset(), roundEnd, files.truncations());
+        if (queue.keepsWorker()) {
+            setting.disk().add(this);
+        }
+    }
+
+    @Override
+    public void writeAndSync() {
+        DiskWriter disk = setting.disk();
+        while (writeGathered()) {
+            if (!disk.mayStay(this)) {
+                disk.add(this);
+                disk.wake();
+                return;
+            }
+        }
+    }
+
+    /** Writes the operations that have gathered, and returns whether there are more by now. */
+    private boolean writeGathered() {
+        List<LogOperation> operations = List.of();
+        CompletableFuture<Void> noted = CompletableFuture.completedFuture(null);
+        long end;
+        int truncations;
+        changing.lock();
+        try {
+            operations = queue.take();
+            // After a failure nothing is written: the system may have dropped the pages, and no later sync would tell.
+            if (!isUsable()) {
+                giveUp(operations);
+                return false;
+            }
+            files.perform(operations);
+            if (setting.flushMode() == FlushMode.SYNC) {
+                noted = files.synced(files.sync());
+            }
+            end = segments.logEndOffset();
+            truncations = files.truncations();
+        } catch (IOException | RuntimeException e) {
+            fail(e);
+            giveUp(operations);
+            return false;
+        } finally {
+            changing.unlock();
+        }
+        // While the recovery point is being written this thread serves other logs, whose first batches share a sync
+        // with those of this one.
+        (noted.isDone() ? noted : noted.thenRunAsync(() -> {}, setting.disk().syncs())).whenComplete((done, error) -> {
+            if (error == null) {
+                owner.flushed(files.startOffset(), end, truncations);
+                owner.wake();
+            } else {
+                fail(error);
+            }
+        });
+        for (LogOperation operation : operations) {
+            switch (operation) {
+                case LogOperation.Truncate cut -> cut.done().complete(null);
+                case LogOperation.Reset anew -> anew.done().complete(null);
+                default -> {}
+            }
+        }
+        return queue.keepsWorker();
+    }
+
+    private void fail(Throwable cause) {
+        if (failure == null || RepairMark.isDue(cause)) {
+            failure = new IOException(cause.getMessage(), cause);
+        }
+        owner.failed("cannot write: " + cause.getMessage(), cause);
+    }
+
+    /** Fails these operations, and those that have gathered behind them: they will not be written. */
+    private void giveUp(List<LogOperation> operations) {
+        List<LogOperation> all = new ArrayList<>(operations);
+        all.addAll(queue.abandon());
+        drop(all);
+    }
+
+    private void drop(List<LogOperation> operations) {
+        IOException reason = failure == null ? new IOException("the log is closed") : failure;
+        for (LogOperation operation : operations) {
+            switch (operation) {
+                case LogOperation.Write write -> write.batch().release().run();
+                case LogOperation.Truncate cut -> cut.done().completeExceptionally(reason);
+                case LogOperation.Reset anew -> anew.done().completeExceptionally(reason);
+                case LogOperation.Trim _, LogOperation.Abort _, LogOperation.Keep _ -> {}
+            }
+        }
+    }
+
+    /** Syncs what is in the page cache; appends go on meanwhile. */
+    void sync() {
+        if (!isUsable()) {
+            return;
+        }
+        try {
+            int before = files.truncations();
+            long end = files.sync();
+            whileUsable(() -> {
+                if (files.truncations() == before) {
+                    files.synced(end);
+                }
+                return true;
+            });
+        } catch (IOException | RuntimeException e) {
+            changing.lock();
+            try {
+                // A log that was closed meanwhile has been synced by that.
+                if (!closed) {
+                    fail(e);
+                }
+            } finally {
+                changing.unlock();
+            }
+        }
+    }
+
+    @Override
+    public void checkpoint() throws IOException {
+        sync();
+        changing.lock();
+        try {
+            if (isUsable()) {
+                // Stored before the journal's mark, which goes the same way.
+                setting.recoveryPoint().keepUp();
+            } else if (!closed) {
+                files.leaveJournal(failure);
+            } else if (unreleased != null) {
+                throw unreleased;
+            }
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /** Writes the recovery point, soon; does nothing while a thread works on the files. */
+    void noteRecoveryPoint() {
+        if (changing.tryLock()) {
+            try {
+                if (isUsable()) {
+                    setting.recoveryPoint().keepUp();
+                }
+            } finally {
+                changing.unlock();
+            }
+        }
+    }
+
+    /**
+     * Changes segment files while no other thread does, and when none of them depends on the journal. Empty when the log is
+     * closed or its disk has failed.
+     */
+    <T> Optional<T> exclusively(CleanableLog.Change<T> change) throws IOException {
+        return whileUsable(() -> {
+            try {
+                files.syncJournaled();
+            } catch (IOException e) {
+                fail(e);
+                throw e;
+            }
+            return change.run();
+        });
+    }
+
+    private <T> Optional<T> whileUsable(CleanableLog.Change<T> change) throws IOException {
+        changing.lock();
+        try {
+            return isUsable() ? Optional.of(change.run()) : Optional.empty();
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /**
+     * Writes all that has gathered and closes the files.
+     *
+     * @param last returns the producers at the log's end; empty when the newest snapshot has them
+     */
+    void close(Supplier<Optional<ProducerSnapshot>> last) throws IOException {
+        changing.lock();
+        try {
+            if (closed) {
+                return;
+            }
+            List<LogOperation> rest = queue.takeAll();
+            try {
+                if (failure == null) {
+                    files.perform(rest);
+                    files.closeCleanly(last.get());
+                } else {
+                    giveUp(rest);
+                }
+            } catch (IOException | RuntimeException e) {
+                failure = new IOException(e.getMessage(), e);
+                throw e;
+            } finally {
+                if (failure != null) {
+                    leaveJournal();
+                }
+                closed = true;
+                files.close();
+            }
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    private void leaveJournal() {
+        try {
+            files.leaveJournal(failure);
+        } catch (IOException e) {
+            unreleased = e;
+        }
+    }
+}

@@ -1,0 +1,231 @@
+package io.barnabas.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.journal.JournalConfig;
+import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.segment.DiskFaults;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node with a journal on a real disk: after crashes, when the journal is damaged, and when the disk fails. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Execution(ExecutionMode.CONCURRENT)
+class JournalTest {
+
+    private static final int NODE = 1;
+    private static final int BLOCK = 4096;
+    private static final JournalConfig NO_CHECKPOINTS =
+            new JournalConfig(1 << 20, 1 << 20, 64 << 10, TimeUnit.HOURS.toMillis(1));
+    private static final IOException BROKEN = new IOException("Input/output error");
+
+    @TempDir
+    Path directory;
+
+    private final DiskFaults disk = new DiskFaults();
+    private LocalHosts hosts;
+    private UUID partition;
+
+    @BeforeEach
+    void start() throws Exception {
+        hosts = new LocalHosts(directory, 1, FlushMode.SYNC, id -> disk);
+        hosts.journal(NO_CHECKPOINTS);
+        hosts.stop(NODE);
+        hosts.start(NODE);
+        partition = hosts.create("t", LogConfig.DEFAULT);
+        for (String value : List.of("a", "b", "c")) {
+            assertThat(append(partition, value)).isInstanceOf(AppendOutcome.Appended.class);
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        hosts.close();
+    }
+
+    @Test
+    void theSmallBatchesOfManyPartitionsShareOneSync() throws Exception {
+        List<PartitionReplica> leaders = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            leaders.add(hosts.leader(hosts.create("t" + i, LogConfig.DEFAULT)));
+        }
+        long before = disk.syncs();
+        disk.holdSyncs();
+        CompletableFuture<AppendOutcome> first = hosts.leader(partition).append(Batches.of("d"), Acks.MAJORITY);
+        await().atMost(Duration.ofMinutes(3)).until(() -> disk.heldSyncs() == 1);
+        List<CompletableFuture<AppendOutcome>> appends = leaders.stream()
+                .map(leader -> leader.append(Batches.of("x"), Acks.MAJORITY))
+                .toList();
+        await().atMost(Duration.ofMinutes(3))
+                .until(() ->
+                        leaders.stream().allMatch(leader -> leader.offsets().logEndOffset() == 1));
+        assertThat(appends).noneMatch(CompletableFuture::isDone);
+        disk.releaseSyncs();
+
+        assertThat(first.get()).isInstanceOf(AppendOutcome.Appended.class);
+        for (CompletableFuture<AppendOutcome> append : appends) {
+            assertThat(append.get()).isEqualTo(new AppendOutcome.Appended(0, 0));
+        }
+        assertThat(disk.syncs() - before).isBetween(2L, 3L);
+    }
+
+    @Test
+    void aLogThatWasNeverSyncedComesBackFromTheJournal() throws Exception {
+        losePower();
+        hosts.start(NODE);
+        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    @Test
+    void afterACleanStopTheJournalIsNotNeeded() throws Exception {
+        hosts.stop(NODE);
+        TestFolders.delete(journal());
+        hosts.start(NODE);
+        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    @Test
+    void aTornLastRoundIsNoDamage() throws Exception {
+        losePower();
+        damageRound(3);
+        hosts.start(NODE);
+        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"directory", "active file", "idle file", "cut", "zeros", "round"})
+    void aDamagedJournalStopsEveryReplicaOfItsDirectoryForGood(String damage) throws Exception {
+        UUID idle = hosts.create("idle", LogConfig.DEFAULT);
+        losePower();
+        Path active = journal().resolve("0.journal");
+        switch (damage) {
+            case "directory" -> TestFolders.delete(journal());
+            case "active file" -> Files.delete(active);
+            case "idle file" -> Files.delete(journal().resolve("1.journal"));
+            case "cut" -> Files.write(active, Arrays.copyOf(Files.readAllBytes(active), 2 * BLOCK));
+            case "zeros" -> Files.write(active, new byte[(int) Files.size(active)]);
+            default -> damageRound(2);
+        }
+        hosts.start(NODE);
+        assertThat(failure(partition).orElseThrow()).contains("journal");
+        hosts.stop(NODE);
+        hosts.start(NODE);
+        assertThat(failure(partition).orElseThrow()).contains("journal");
+        assertThat(failure(idle).orElseThrow()).contains("journal");
+
+        hosts.recover(NODE, idle);
+        assertThat(append(idle, "new")).isEqualTo(new AppendOutcome.Appended(0, 0));
+        losePower();
+        hosts.start(NODE);
+        assertThat(failure(idle)).isEmpty();
+    }
+
+    @Test
+    void theJournalIsKeptForAReplicaThatCannotReplayItYet() throws Exception {
+        UUID other = hosts.create("other", LogConfig.DEFAULT);
+        losePower();
+        disk.only(logOf(partition));
+        disk.failWrites(new IOException("No space left on device"));
+        hosts.start(NODE);
+        assertThat(failure(partition).orElseThrow()).contains("No space left");
+        assertThat(append(other, "meanwhile")).isInstanceOf(AppendOutcome.Appended.class);
+        hosts.stop(NODE);
+
+        disk.failWrites(null);
+        hosts.start(NODE);
+        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+        assertThat(Batches.readAll(hosts.leader(other))).containsExactly("0=meanwhile");
+    }
+
+    @Test
+    void aReplicaThatIsRecoveredBeforeItCouldReplayGetsItsRecordsFromTheJournal() throws Exception {
+        losePower();
+        disk.only(logOf(partition));
+        disk.failWrites(new IOException("No space left on device"));
+        hosts.start(NODE);
+        disk.failWrites(null);
+        hosts.recover(NODE, partition);
+        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    @Test
+    void whenTheJournalFailsLogsSyncTheirSegments() throws Exception {
+        disk.only(journal());
+        disk.failSyncs(BROKEN);
+        assertThat(append(partition, "d")).isEqualTo(new AppendOutcome.Appended(3, 0));
+        assertThat(append(partition, "e")).isEqualTo(new AppendOutcome.Appended(4, 0));
+        assertThat(hosts.host(NODE).metrics().bypassedFailedJournal.sum()).isPositive();
+        assertThat(hosts.host(NODE).metrics().segmentSync.snapshot().count()).isGreaterThanOrEqualTo(2);
+    }
+
+    @Test
+    void aReplicaWhoseSegmentsCannotBeSyncedDoesNotRunAgainThoughTheJournalIsFreed() throws Exception {
+        disk.only(logOf(partition));
+        disk.failSyncs(BROKEN);
+        hosts.stop(NODE);
+        disk.failSyncs(null);
+        TestFolders.delete(logOf(partition));
+        hosts.start(NODE);
+        assertThat(failure(partition).orElseThrow()).contains("could not be synced");
+    }
+
+    private AppendOutcome append(UUID to, String value) throws Exception {
+        return hosts.leader(to).append(Batches.of(value), Acks.MAJORITY).get();
+    }
+
+    private Optional<String> failure(UUID of) {
+        return hosts.host(NODE).replica(of).orElseThrow().status().failure();
+    }
+
+    private Path journal() {
+        return hosts.directory(NODE).resolve("journal");
+    }
+
+    private Path logOf(UUID of) {
+        return hosts.directory(NODE)
+                .resolve("partitions")
+                .resolve(of.toString())
+                .resolve("log");
+    }
+
+    /** Leaves the node's files as they are now, but for the first partition's log, of which nothing was synced. */
+    private void losePower() throws IOException {
+        Path image = directory.resolve("image");
+        TestFolders.copy(hosts.directory(NODE), image);
+        hosts.stop(NODE);
+        TestFolders.delete(hosts.directory(NODE));
+        Files.move(image, hosts.directory(NODE));
+        TestFolders.delete(logOf(partition));
+    }
+
+    private void damageRound(int round) throws IOException {
+        try (RandomAccessFile file =
+                new RandomAccessFile(journal().resolve("0.journal").toFile(), "rw")) {
+            file.seek((long) round * BLOCK + 100);
+            int before = file.read();
+            file.seek((long) round * BLOCK + 100);
+            file.write(before ^ 1);
+        }
+    }
+}

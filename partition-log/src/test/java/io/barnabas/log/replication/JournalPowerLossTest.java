@@ -1,0 +1,65 @@
+package io.barnabas.log.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.log.replication.JournalSimulation.Sabotage;
+import io.barnabas.log.rules.Seeds;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Cuts the power under logs that share a journal; see {@link JournalSimulation}. */
+@Tag("search")
+class JournalPowerLossTest {
+
+    private static final int ACTIONS = 200;
+
+    @Test
+    void nothingDurableIsLostAtWhicheverWriteOrSyncThePowerGoes() throws Exception {
+        Seeds.run("power cut at every step", Seeds.bound(2, 15), random -> {
+            long seed = random.nextLong();
+            boolean wasCut = true;
+            for (int step = 0; wasCut; step++) {
+                JournalSimulation simulation = new JournalSimulation(seed, Sabotage.NONE);
+                wasCut = simulation.work(ACTIONS, step);
+                simulation.crashAndCheck();
+            }
+        });
+    }
+
+    @Test
+    void nothingDurableIsLostInASeriesOfPowerCuts() throws Exception {
+        Seeds.run("series of power cuts", Seeds.bound(3, 40), random -> {
+            JournalSimulation simulation = series(random.nextLong(), Sabotage.NONE);
+            assertThat(simulation.metrics.journalRounds.sum()).isPositive();
+        });
+    }
+
+    @Test
+    void aFullJournalIsBypassedAndLosesNothing() throws Exception {
+        assertThat(series(1, Sabotage.NONE).metrics.bypassedFullJournal.sum()).isPositive();
+    }
+
+    private static JournalSimulation series(long seed, Sabotage sabotage) throws IOException {
+        JournalSimulation simulation = new JournalSimulation(seed, sabotage);
+        for (int cut = 0; cut < 30; cut++) {
+            simulation.work(ACTIONS, Math.floorMod(seed + 37L * cut, 200));
+            simulation.crashAndCheck();
+        }
+        return simulation;
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    void theSimulationFailsWhenARuleIsSwitchedOff(Sabotage sabotage) {
+        assertThatThrownBy(() -> {
+                    for (int seed = 0; seed < 200; seed++) {
+                        series(seed, sabotage);
+                    }
+                })
+                .isInstanceOf(AssertionError.class);
+    }
+}

@@ -1,0 +1,400 @@
+package io.barnabas.log.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.FlushMode;
+import io.barnabas.log.index.IndexSink;
+import io.barnabas.log.journal.DiskThreads;
+import io.barnabas.log.journal.DiskWriter;
+import io.barnabas.log.journal.JournalConfig;
+import io.barnabas.log.journal.JournalMark;
+import io.barnabas.log.journal.JournalScan;
+import io.barnabas.log.journal.JournaledWrite;
+import io.barnabas.log.journal.LogIdentity;
+import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.Batches;
+import io.barnabas.log.rules.ProducerLedger;
+import io.barnabas.log.segment.ForwardingChannel;
+import io.barnabas.log.segment.ForwardingFiles;
+import io.barnabas.log.segment.PowerLossFiles;
+import io.barnabas.log.segment.SegmentFiles;
+import io.barnabas.log.segment.SegmentLogConfig;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.record.internal.CompressionType;
+
+/**
+ * Several logs on one disk with a journal, on one thread: a seed decides what happens to the logs, in which order the disk's
+ * threads run, and what a power cut leaves. After each cut, every log must have all that it had reported as durable, and
+ * nothing that was removed from it.
+ */
+final class JournalSimulation {
+
+    /** A rule of recovery that is switched off, to show that the simulation notices. */
+    enum Sabotage {
+        NONE,
+        JOURNAL_NOT_SYNCED,
+        LARGE_WRITE_NOT_SYNCED,
+        CHECKPOINT_WITHOUT_SEGMENTS,
+        CHECKPOINT_WITHOUT_DIRECTORIES,
+        MARK_NOT_STORED,
+        RECYCLED_ROUNDS_READ,
+        NO_REPLAY,
+        TRUNCATED_RECORDS_REPLAYED,
+        DELETED_REPLICA_REPLAYED
+    }
+
+    private static final Path JOURNAL = Path.of("/disk/journal");
+    private static final int SMALL = 700;
+    private static final JournalConfig CONFIG = new JournalConfig(16 << 10, 8 << 10, SMALL, 1);
+    private static final SegmentLogConfig SEGMENTS =
+            new SegmentLogConfig(1_500, 3_600_000, 300, DecompressionBudget.alone());
+    private static final String MARK = "mark";
+
+    final LogMetrics metrics = new LogMetrics();
+
+    private final SplittableRandom random;
+    private final Sabotage sabotage;
+    private final List<Log> logs = new ArrayList<>();
+    /** Stands for the database of replica states. */
+    private final Map<String, byte[]> stored = new HashMap<>();
+
+    private final Deque<Runnable> rounds = new ArrayDeque<>();
+    private final Deque<Runnable> syncs = new ArrayDeque<>();
+    private final Deque<Runnable> checkpoints = new ArrayDeque<>();
+    private Deque<Runnable> running;
+    private PowerLossFiles disk;
+    private SegmentFiles files;
+    private DiskWriter writer;
+    private long values;
+
+    JournalSimulation(long seed, Sabotage sabotage) throws IOException {
+        this.random = new SplittableRandom(seed);
+        this.sabotage = sabotage;
+        use(new PowerLossFiles(random.split()));
+        for (int i = 1; i <= 3; i++) {
+            Log log = new Log(new UUID(0, i));
+            logs.add(log);
+            log.open(ReplicaLog.Replay.NOTHING);
+        }
+    }
+
+    private void use(PowerLossFiles next) {
+        disk = next;
+        files = new Sabotaged(next);
+        List.of(rounds, syncs, checkpoints).forEach(Deque::clear);
+        writer = new DiskWriter(
+                new DiskWriter.Disk(files, JOURNAL, this::storeMark, () -> Long.MAX_VALUE),
+                new DiskWriter.Settings(FlushMode.SYNC, CONFIG, () -> true),
+                new DiskThreads(rounds::add, syncs::add, checkpoints::add),
+                metrics,
+                () -> {});
+    }
+
+    private CompletableFuture<Void> storeMark(byte[] mark) {
+        return sabotage == Sabotage.MARK_NOT_STORED && running == checkpoints
+                ? CompletableFuture.completedFuture(null)
+                : store(MARK, mark);
+    }
+
+    /** Stores a value in one step of the disk, during which the power may go. */
+    private CompletableFuture<Void> store(String key, byte[] value) {
+        boolean hadPower = !disk.isLost();
+        try {
+            disk.syncDirectory(Path.of("/disk/replicas"));
+            stored.put(key, value);
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException e) {
+            if (hadPower && random.nextBoolean()) {
+                stored.put(key, value);
+            }
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /**
+     * Works until the power goes at a step of the disk, or the actions are used up.
+     *
+     * @return whether the power went
+     */
+    boolean work(int actions, long cutAtStep) {
+        disk.cutPowerAtStep(cutAtStep);
+        for (int i = 0; i < actions && !disk.isLost(); i++) {
+            int choice = random.nextInt(100);
+            if (choice < 25) {
+                logs.get(random.nextInt(logs.size())).change();
+            } else if (choice < 27) {
+                writer.tick();
+            } else {
+                runOne(choice < 60 ? rounds : choice < 80 ? syncs : checkpoints);
+            }
+        }
+        return disk.isLost();
+    }
+
+    private void runOne(Deque<Runnable> thread) {
+        if (!thread.isEmpty()) {
+            running = thread;
+            (thread != rounds && random.nextBoolean() ? thread.removeLast() : thread.removeFirst()).run();
+            running = null;
+        }
+    }
+
+    /** Cuts the power, recovers with further cuts and kills meanwhile, and checks the logs. */
+    void crashAndCheck() throws IOException {
+        while (true) {
+            disk.cutPower();
+            use(random.nextInt(4) == 0 ? disk.afterProcessCrash() : disk.afterPowerLoss(random));
+            if (random.nextBoolean()) {
+                disk.cutPowerAtStep(random.nextInt(25));
+            }
+            try {
+                recover();
+                break;
+            } catch (IOException e) {
+                if (!disk.isLost()) {
+                    throw new AssertionError("a log cannot be opened", e);
+                }
+            }
+        }
+        for (Log log : logs) {
+            log.check();
+        }
+    }
+
+    private void recover() throws IOException {
+        ReplicaLog.Replay replay = ReplicaLog.Replay.NOTHING;
+        if (stored.get(MARK) != null) {
+            JournalMark mark = JournalMark.decode(stored.get(MARK));
+            if (sabotage == Sabotage.RECYCLED_ROUNDS_READ) {
+                mark = new JournalMark(mark.id(), 0, mark.bytes0(), mark.bytes1());
+            }
+            JournalScan scan = JournalScan.read(files, JOURNAL, mark);
+            assertThat(scan.damage())
+                    .as("a power cut does not damage the journal")
+                    .isEmpty();
+            replay = log -> writesOf(scan, log);
+        }
+        for (Log log : logs) {
+            log.open(replay);
+        }
+        RecoveryPoint.await(store(MARK, null));
+    }
+
+    private List<JournaledWrite> writesOf(JournalScan scan, LogIdentity log) {
+        List<JournaledWrite> writes = new ArrayList<>();
+        for (long earlier = 0;
+                sabotage == Sabotage.TRUNCATED_RECORDS_REPLAYED && earlier < log.truncations();
+                earlier++) {
+            writes.addAll(scan.writesOf(new LogIdentity(log.partition(), log.incarnation(), earlier)));
+        }
+        if (sabotage == Sabotage.DELETED_REPLICA_REPLAYED) {
+            writes.addAll(scan.writesOf(new LogIdentity(log.partition(), log.incarnation() - 1, 0)));
+        }
+        if (sabotage != Sabotage.NO_REPLAY) {
+            writes.addAll(scan.writesOf(log));
+        }
+        return writes;
+    }
+
+    /** One log, and what must be true of it. */
+    private final class Log {
+
+        private final UUID partition;
+        /** The batches by base offset, as they stand in a segment; with those of a truncation that has not ended. */
+        private final NavigableMap<Long, ByteBuffer> batches = new TreeMap<>();
+
+        private long incarnation = 1;
+        private ReplicaLog log;
+        private int truncations;
+        private long start;
+        private long durableEnd;
+        private boolean isTruncating;
+
+        Log(UUID partition) {
+            this.partition = partition;
+        }
+
+        void open(ReplicaLog.Replay replay) throws IOException {
+            String key = partition + "-" + incarnation;
+            RecoveryPoint point = RecoveryPoint.read(Optional.ofNullable(stored.get(key)), bytes -> store(key, bytes));
+            ReplicaLog.Setting setting = new ReplicaLog.Setting(
+                    files,
+                    Path.of("/disk", key),
+                    partition,
+                    incarnation,
+                    point,
+                    IndexSink.NONE,
+                    FlushMode.SYNC,
+                    () -> Long.MAX_VALUE,
+                    writer,
+                    () -> 0,
+                    metrics);
+            log = ReplicaLog.open(setting, SEGMENTS, replay, new Reports(incarnation))
+                    .log();
+            truncations = 0;
+            isTruncating = false;
+        }
+
+        void change() {
+            int choice = random.nextInt(100);
+            if (isTruncating) {
+                return;
+            } else if (choice < 78) {
+                append(choice < 8 ? SMALL : random.nextInt(150));
+            } else if (choice < 88) {
+                long end = boundary();
+                truncate(log.cut(end), end, () -> batches.tailMap(end).clear());
+            } else if (choice < 94) {
+                start = Math.max(start, Math.min(boundary(), durableEnd));
+                log.trim(start);
+            } else if (choice < 96) {
+                long offset = log.endOffset() + 5;
+                start = offset;
+                truncate(log.resetTo(offset, new ProducerLedger()), 0, batches::clear);
+            } else {
+                replace();
+            }
+        }
+
+        private long boundary() {
+            Map.Entry<Long, ByteBuffer> last =
+                    batches.floorEntry(random.nextLong(start, Math.max(start, log.endOffset()) + 1));
+            return last == null
+                    ? start
+                    : Math.max(start, BatchHeader.parse(last.getValue(), 0).nextOffset());
+        }
+
+        private void append(int valueBytes) {
+            ByteBuffer bytes = Batches.at(CompressionType.NONE, valueBytes, ++values, values);
+            // A follower's log may have gaps that compaction has left.
+            long offset = log.endOffset() + (random.nextInt(10) == 0 ? 3 : 0);
+            LogBatch batch = new LogBatch(BatchHeader.parse(bytes, 0).placedAt(offset, 1), bytes, () -> {});
+            ByteBuffer asStored = ByteBuffer.allocate(bytes.remaining());
+            batch.copyTo(asStored);
+            batches.put(offset, asStored.flip());
+            log.append(batch);
+            log.submit().wake();
+        }
+
+        private void truncate(CompletableFuture<Void> done, long keptEnd, Runnable forget) {
+            isTruncating = true;
+            truncations++;
+            durableEnd = Math.min(durableEnd, keptEnd);
+            done.thenRun(() -> {
+                forget.run();
+                isTruncating = false;
+            });
+        }
+
+        /** Replaces the replica by an empty one, as a repair does. */
+        private void replace() {
+            try {
+                log.close();
+                incarnation++;
+                batches.clear();
+                start = 0;
+                durableEnd = 0;
+                open(ReplicaLog.Replay.NOTHING);
+            } catch (IOException e) {
+                assertThat(disk.isLost()).as("%s", e).isTrue();
+            }
+        }
+
+        private final class Reports implements ReplicaLog.Owner {
+
+            private final long of;
+
+            Reports(long incarnation) {
+                this.of = incarnation;
+            }
+
+            @Override
+            public void flushed(long startOffset, long endOffset, int after) {
+                if (of == incarnation && after == truncations) {
+                    durableEnd = Math.max(durableEnd, endOffset);
+                }
+            }
+
+            @Override
+            public void wake() {}
+
+            @Override
+            public void failed(String reason, Throwable cause) {
+                assertThat(disk.isLost()).as(reason).isTrue();
+            }
+
+            @Override
+            public long highWatermark() {
+                return 0;
+            }
+        }
+
+        void check() throws IOException {
+            long end = log.endOffset();
+            assertThat(end).as("the end of %s", partition).isGreaterThanOrEqualTo(durableEnd);
+            start = log.startOffset();
+            NavigableMap<Long, ByteBuffer> found = new TreeMap<>();
+            log.segments()
+                    .scan(
+                            start,
+                            end,
+                            (header, position) -> found.put(
+                                    header.baseOffset(), log.segments().readBatch(header.baseOffset())));
+            batches.tailMap(end).clear();
+            assertThat(found).as("the batches of %s", partition).isEqualTo(batches.tailMap(start));
+            // A replica counts all that it finds at its start as durable.
+            durableEnd = end;
+        }
+    }
+
+    /** Leaves out the syncs that the sabotage names. */
+    private final class Sabotaged extends ForwardingFiles {
+
+        Sabotaged(SegmentFiles beneath) {
+            super(beneath);
+        }
+
+        @Override
+        public void syncDirectory(Path directory) throws IOException {
+            if (sabotage != Sabotage.CHECKPOINT_WITHOUT_DIRECTORIES || running != checkpoints) {
+                super.syncDirectory(directory);
+            }
+        }
+
+        @Override
+        public FileChannel open(Path file) throws IOException {
+            boolean isSegment = file.toString().endsWith(".log");
+            return new ForwardingChannel(super.open(file)) {
+                @Override
+                public void force(boolean metaData) throws IOException {
+                    boolean isLeftOut = switch (sabotage) {
+                        case JOURNAL_NOT_SYNCED -> file.startsWith(JOURNAL) && !metaData && running == rounds;
+                        case LARGE_WRITE_NOT_SYNCED -> isSegment && running == syncs;
+                        case CHECKPOINT_WITHOUT_SEGMENTS -> isSegment && running == checkpoints;
+                        default -> false;
+                    };
+                    if (!isLeftOut) {
+                        super.force(metaData);
+                    }
+                }
+            };
+        }
+    }
+}
