@@ -18,10 +18,13 @@ import org.apache.kafka.common.utils.internals.ByteUtils;
 final class ResponseEncoder {
 
     /**
-     * The most bytes of records that are copied into one response. A file region splits the response into three system calls,
-     * each of which may wake the client: for a few records that costs more than the copy.
+     * The longest records of a partition that are copied into the response. A file region costs two more system calls that
+     * write to the socket, each of which may wake the client: for a few records that costs more than the copy.
      */
-    static final int MAX_COPIED_BYTES = 32 << 10;
+    static final int MAX_COPIED_SLICE_BYTES = 32 << 10;
+
+    /** The most bytes of records that are copied into one response; they take memory until the client has received them. */
+    static final int MAX_COPIED_BYTES = 256 << 10;
 
     private ResponseEncoder() {}
 
@@ -31,17 +34,15 @@ final class ResponseEncoder {
      */
     static List<ReferenceCounted> encode(
             ByteBufAllocator allocator, ApiKeys key, short version, int correlationId, ApiMessage body) {
-        Pieces pieces = new Pieces(allocator);
+        // An ApiVersions response has header version 0 in every version, since the client may not know newer ones yet.
+        short headerVersion = key.responseHeaderVersion(version);
+        ObjectSerializationCache cache = new ObjectSerializationCache();
+        ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(correlationId);
+        long size = (long) Integer.BYTES + header.size(cache, headerVersion) + body.size(cache, version);
+        Pieces pieces = new Pieces(allocator, size);
         try {
             pieces.writeInt(0);
-            // An ApiVersions response has header version 0 in every version, since the client may not know newer ones
-            // yet.
-            short headerVersion = key.responseHeaderVersion(version);
-            ObjectSerializationCache cache = new ObjectSerializationCache();
-            ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(correlationId);
-            header.size(cache, headerVersion);
             header.write(pieces, cache, headerVersion);
-            body.size(cache, version);
             body.write(pieces, cache, version);
             return pieces.finish();
         } catch (RuntimeException | Error e) {
@@ -60,9 +61,10 @@ final class ResponseEncoder {
         private long length = -Integer.BYTES;
         private int copyRoom = MAX_COPIED_BYTES;
 
-        Pieces(ByteBufAllocator allocator) {
+        /** @param size the size of the whole frame */
+        Pieces(ByteBufAllocator allocator, long size) {
             this.allocator = allocator;
-            this.first = allocator.buffer();
+            this.first = size <= MAX_COPIED_SLICE_BYTES ? allocator.buffer((int) size) : allocator.buffer();
             this.current = first;
             all.add(first);
         }
@@ -80,7 +82,7 @@ final class ResponseEncoder {
         @Override
         public void writeRecords(BaseRecords records) {
             if (records instanceof SliceRecords sliced) {
-                if (sliced.sizeInBytes() <= copyRoom) {
+                if (sliced.sizeInBytes() <= Math.min(copyRoom, MAX_COPIED_SLICE_BYTES)) {
                     copyRoom -= sliced.sizeInBytes();
                     sliced.copyTo(current);
                     return;

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -45,7 +44,7 @@ public final class FetchHandler implements ApiHandler<FetchRequestData, FetchRes
 
     @Override
     public CompletionStage<FetchResponseData> handle(RequestContext context, FetchRequestData request) {
-        Map<FetchSession.Key, FetchSession.Wanted> wanted = wanted(request);
+        PartitionFetcher fetcher = new PartitionFetcher(broker, context, request);
         boolean sessionless =
                 context.apiVersion() < FIRST_VERSION_WITH_SESSIONS || request.sessionEpoch() == FINAL_EPOCH;
         boolean topicIds = context.apiVersion() >= FIRST_VERSION_WITH_TOPIC_IDS;
@@ -53,14 +52,26 @@ public final class FetchHandler implements ApiHandler<FetchRequestData, FetchRes
             if (request.sessionId() != 0) {
                 sessions.remove(request.sessionId());
             }
-            Supplier<Optional<FetchSession>> session = sessionless ? Optional::empty : () -> open(topicIds, wanted);
-            return new PendingFetch(broker, context, request, wanted, session, false).start();
+            Optional<FetchSession> created = sessionless ? Optional.empty() : sessions.create(topicIds, nowMs());
+            FetchSession session = created.orElseGet(() -> new FetchSession(FetchSession.NO_ID, topicIds));
+            session.update(wanted(request), List.of());
+            FetchSession.Turn turn = session.begin(fetcher.conditions(), context.departure(), false);
+            CompletableFuture<FetchResponseData> response =
+                    new PendingFetch(broker, context, request, fetcher, turn).start();
+            response.whenComplete((sent, error) -> {
+                if (error != null) {
+                    // The client will never learn the session's id.
+                    sessions.remove(session.id());
+                }
+            });
+            return response;
         }
         Optional<FetchSession> found = sessions.find(request.sessionId(), nowMs());
         if (found.isEmpty()) {
             return failed(Errors.FETCH_SESSION_ID_NOT_FOUND);
         }
         FetchSession session = found.get();
+        FetchSession.Turn turn;
         synchronized (session) {
             if (session.usesTopicIds() != topicIds) {
                 return failed(Errors.FETCH_SESSION_TOPIC_ID_ERROR);
@@ -68,28 +79,14 @@ public final class FetchHandler implements ApiHandler<FetchRequestData, FetchRes
             if (!session.advance(request.sessionEpoch())) {
                 return failed(Errors.INVALID_FETCH_SESSION_EPOCH);
             }
-            session.update(wanted, forgotten(request));
-            Map<FetchSession.Key, FetchSession.Wanted> all = session.wanted();
-            if (all.isEmpty()) {
+            session.update(wanted(request), forgotten(request));
+            if (session.isEmpty()) {
                 sessions.remove(session.id());
                 return CompletableFuture.completedFuture(new FetchResponseData());
             }
-            return new PendingFetch(broker, context, request, all, () -> found, true).start();
+            turn = session.begin(fetcher.conditions(), context.departure(), true);
         }
-    }
-
-    /**
-     * Opens a session. This happens when its first response is sent, so that a client that disconnects before leaves none
-     * behind.
-     */
-    private Optional<FetchSession> open(boolean topicIds, Map<FetchSession.Key, FetchSession.Wanted> wanted) {
-        Optional<FetchSession> opened = sessions.create(topicIds, nowMs());
-        opened.ifPresent(session -> {
-            synchronized (session) {
-                session.update(wanted, List.of());
-            }
-        });
-        return opened;
+        return new PendingFetch(broker, context, request, fetcher, turn).start();
     }
 
     private static long nowMs() {

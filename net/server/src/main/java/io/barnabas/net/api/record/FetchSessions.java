@@ -1,15 +1,15 @@
 package io.barnabas.net.api.record;
 
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The fetch sessions of a node, at most {@code max.incremental.fetch.session.cache.slots}. A new session replaces the least
  * recently used one, but only if that one was idle for a while: with more clients than slots, clients would otherwise take
- * the slots from each other all the time, and no session would be of use.
+ * the slots from each other all the time, and no session would be of use. Only the creation of a session takes a lock.
  */
 final class FetchSessions {
 
@@ -17,12 +17,13 @@ final class FetchSessions {
     static final long IDLE_MS = 120_000;
 
     private final int slots;
-    /** The sessions by id, the least recently used first. */
-    private final Map<Integer, Slot> byId = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Integer, Slot> byId = new ConcurrentHashMap<>();
+    /** No session can be evicted before this time. A client that got no session asks again with every fetch. */
+    private volatile long evictableMs = Long.MIN_VALUE;
 
     private static final class Slot {
         private final FetchSession session;
-        private long usedMs;
+        private volatile long usedMs;
 
         Slot(FetchSession session, long usedMs) {
             this.session = session;
@@ -39,41 +40,56 @@ final class FetchSessions {
      *
      * @param nowMs the present time of any clock that does not jump
      */
-    synchronized Optional<FetchSession> create(boolean usesTopicIds, long nowMs) {
-        if (byId.size() >= slots && !evict(nowMs)) {
+    Optional<FetchSession> create(boolean usesTopicIds, long nowMs) {
+        if (slots == 0 || byId.size() >= slots && nowMs < evictableMs) {
             return Optional.empty();
         }
-        int id;
-        do {
-            // Random ids, so that a client with a stale id does not meet another client's session.
-            id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
-        } while (byId.containsKey(id));
-        FetchSession session = new FetchSession(id, usesTopicIds);
-        byId.put(id, new Slot(session, nowMs));
-        return Optional.of(session);
+        synchronized (this) {
+            if (byId.size() >= slots && !evict(nowMs)) {
+                return Optional.empty();
+            }
+            int id;
+            do {
+                // Random ids, so that a client with a stale id does not meet another client's session.
+                id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
+            } while (byId.containsKey(id));
+            FetchSession session = new FetchSession(id, usesTopicIds);
+            byId.put(id, new Slot(session, nowMs));
+            return Optional.of(session);
+        }
     }
 
     private boolean evict(long nowMs) {
-        Iterator<Slot> eldest = byId.values().iterator();
-        if (!eldest.hasNext() || nowMs - eldest.next().usedMs < IDLE_MS) {
-            return false;
-        }
-        eldest.remove();
-        return true;
+        byId.values().stream()
+                .min(Comparator.comparingLong(slot -> slot.usedMs))
+                .ifPresent(eldest -> {
+                    evictableMs = eldest.usedMs + IDLE_MS;
+                    if (nowMs >= evictableMs) {
+                        remove(eldest.session.id());
+                    }
+                });
+        return byId.size() < slots;
     }
 
     /** Returns the session of that id, and marks it as used now. */
-    synchronized Optional<FetchSession> find(int id, long nowMs) {
-        Optional<Slot> slot = Optional.ofNullable(byId.get(id));
-        slot.ifPresent(found -> found.usedMs = nowMs);
-        return slot.map(found -> found.session);
+    Optional<FetchSession> find(int id, long nowMs) {
+        Slot slot = byId.get(id);
+        if (slot == null) {
+            return Optional.empty();
+        }
+        slot.usedMs = nowMs;
+        return Optional.of(slot.session);
     }
 
-    synchronized void remove(int id) {
-        byId.remove(id);
+    /** Ends a session, if there is one of that id. */
+    void remove(int id) {
+        Slot slot = byId.remove(id);
+        if (slot != null) {
+            slot.session.close();
+        }
     }
 
-    synchronized int size() {
+    int size() {
         return byId.size();
     }
 }

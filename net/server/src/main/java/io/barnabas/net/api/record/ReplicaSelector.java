@@ -27,14 +27,27 @@ record ReplicaSelector(Broker broker, String rack, boolean anyReplica) {
                 broker, request.rackId(), FetchRequest.replicaId(request) == FetchRequest.DEBUGGING_CONSUMER_ID);
     }
 
-    /** Returns the node to which the leader sends the consumer; empty when the leader serves the fetch. */
-    Optional<Integer> preferredReadReplica(TopicInfo topic, PartitionReplica leader, long offset) {
+    /** Whether another selector chooses the same replicas. */
+    boolean selectsLike(ReplicaSelector other) {
+        return rack.equals(other.rack) && anyReplica == other.anyReplica;
+    }
+
+    /** Returns the followers to which this node, as the leader, may send the consumer. */
+    List<Integer> nearFollowers(TopicInfo topic, int partition) {
         if (!selectsByRack()) {
+            return List.of();
+        }
+        List<Integer> near = inSyncInRack(topic, partition, broker.nodeId());
+        return near.contains(broker.nodeId()) ? List.of() : near;
+    }
+
+    /** Returns the one of the {@link #nearFollowers} to which the leader sends the consumer; empty when it serves the fetch. */
+    static Optional<Integer> preferredReadReplica(List<Integer> near, PartitionReplica leader, long offset) {
+        if (near.isEmpty()) {
             return Optional.empty();
         }
-        List<Integer> near = inSyncInRack(topic, leader.partition(), broker.nodeId());
         PartitionReplica.Offsets log = leader.offsets();
-        if (near.contains(broker.nodeId()) || offset < log.localStartOffset() || offset > log.highWatermark()) {
+        if (offset < log.localStartOffset() || offset > log.highWatermark()) {
             return Optional.empty();
         }
         // A follower that stands still at the offset has nothing to give.

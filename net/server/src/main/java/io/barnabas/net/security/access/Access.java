@@ -37,6 +37,11 @@ public interface Access {
      */
     Access quietly();
 
+    /** Whether these permissions are known to give the same answers as others, so that earlier answers still hold. */
+    default boolean isSameAs(Access other) {
+        return equals(other);
+    }
+
     /** Whether the client may perform the operation on the cluster. */
     default boolean allowsCluster(Operation operation) {
         return allows(operation, ResourceKind.CLUSTER, ResourcePattern.CLUSTER_NAME);

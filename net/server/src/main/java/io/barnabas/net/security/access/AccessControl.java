@@ -107,6 +107,20 @@ public final class AccessControl {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // the rules are immutable, and comparing all of them would take too long
+        public boolean isSameAs(Access other) {
+            return other instanceof Ruled that
+                    && current == that.current
+                    && settings.equals(that.settings())
+                    && caller.principal().equals(that.caller.principal())
+                    && remote.getAddress().equals(that.remote.getAddress());
+        }
+
+        private Settings settings() {
+            return settings;
+        }
+
+        @Override
         public Access quietly() {
             return new Ruled(current, caller, remote, false);
         }

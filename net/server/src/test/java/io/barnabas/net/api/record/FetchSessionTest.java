@@ -2,10 +2,14 @@ package io.barnabas.net.api.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.api.record.PartitionResult.Kind;
+import io.barnabas.net.kafka.testing.Requests;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 
 class FetchSessionTest {
@@ -30,6 +34,15 @@ class FetchSessionTest {
             wanted.put(key, at(0));
         }
         return wanted;
+    }
+
+    private boolean tell(FetchSession.Key key, boolean hasRecords, boolean hasError, long highWatermark, long start) {
+        PartitionData data = new PartitionData()
+                .setHighWatermark(highWatermark)
+                .setLogStartOffset(start)
+                .setRecords(hasRecords ? Requests.batch(1) : MemoryRecords.EMPTY);
+        Kind kind = hasRecords ? Kind.RECORDS : Kind.CAUGHT_UP;
+        return session.tell(key, hasError ? PartitionResult.error(data) : new PartitionResult(data, kind, null));
     }
 
     @Test
@@ -59,23 +72,19 @@ class FetchSessionTest {
     void onlyNewsIsTold() {
         session.update(all(A), List.of());
 
-        assertThat(session.tell(A, false, false, 10, 0)).as("never told before").isTrue();
-        assertThat(session.tell(A, false, false, 10, 0)).as("the same again").isFalse();
-        assertThat(session.tell(A, false, false, 11, 0))
-                .as("a new high watermark")
-                .isTrue();
-        assertThat(session.tell(A, false, false, 11, 3)).as("a new start").isTrue();
-        assertThat(session.tell(A, true, false, 11, 3)).as("records").isTrue();
-        assertThat(session.tell(A, false, true, -1, -1)).as("an error").isTrue();
-        assertThat(session.tell(A, false, false, 11, 3))
-                .as("the bounds after an error")
-                .isTrue();
+        assertThat(tell(A, false, false, 10, 0)).as("never told before").isTrue();
+        assertThat(tell(A, false, false, 10, 0)).as("the same again").isFalse();
+        assertThat(tell(A, false, false, 11, 0)).as("a new high watermark").isTrue();
+        assertThat(tell(A, false, false, 11, 3)).as("a new start").isTrue();
+        assertThat(tell(A, true, false, 11, 3)).as("records").isTrue();
+        assertThat(tell(A, false, true, -1, -1)).as("an error").isTrue();
+        assertThat(tell(A, false, false, 11, 3)).as("the bounds after an error").isTrue();
     }
 
     @Test
     void thoseServedGoToTheEndOfTheLine() {
         session.update(all(A, B, C), List.of());
-        session.tell(A, true, false, 1, 0);
+        tell(A, true, false, 1, 0);
 
         assertThat(session.wanted().keySet()).containsExactly(B, C, A);
     }
