@@ -60,7 +60,10 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
     private long highWatermark;
     private long logEndOffset;
     private long fileSize;
+    private long stableOffset = Long.MAX_VALUE;
+    private volatile long followerEndOffset = -1;
     private boolean holding;
+    private boolean loading;
     private AppendRefusal refusal;
     private String unavailable;
     private String insyncDelay;
@@ -158,6 +161,28 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
         changed();
     }
 
+    /** Holds the last stable offset at an offset, as an open transaction does. */
+    public synchronized void stableAt(long offset) {
+        stableOffset = offset;
+        changed();
+    }
+
+    /** Sets the offset that all followers have reached. */
+    public void followerAt(long offset) {
+        followerEndOffset = offset;
+    }
+
+    /** Lets reads wait for a download, or ends the download. */
+    public void loading(boolean now) {
+        List<Waiter> due;
+        synchronized (this) {
+            loading = now;
+            due = List.copyOf(waiters);
+            waiters.clear();
+        }
+        due.forEach(waiter -> waiter.wake.run());
+    }
+
     /** Cuts the log's head. */
     public synchronized void trim(long newStart) {
         logStartOffset = newStart;
@@ -250,7 +275,7 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
 
     @Override
     public synchronized Offsets offsets() {
-        return new Offsets(logStartOffset, highWatermark, logEndOffset);
+        return new Offsets(logStartOffset, highWatermark, logEndOffset, Math.min(Math.max(logStartOffset, stableOffset), highWatermark));
     }
 
     @Override
@@ -356,13 +381,16 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
         if (unavailable != null) {
             return new ReadOutcome.Unavailable(unavailable);
         }
-        if (offset < logStartOffset || offset > highWatermark) {
+        long limit = offsets().limit(isolation);
+        if (offset < logStartOffset || offset > limit) {
             return new ReadOutcome.OutOfRange(offsets());
+        } else if (loading) {
+            return new ReadOutcome.Loading(offsets(), "the download goes on");
         }
         long position = fileSize;
         int size = 0;
         for (Stored stored : batches) {
-            if (stored.lastOffset() < offset || stored.lastOffset() >= highWatermark) {
+            if (stored.lastOffset() < offset || stored.lastOffset() >= limit) {
                 continue;
             }
             int next = stored.header().sizeInBytes();
@@ -427,7 +455,7 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
     public Registration whenAbove(long offset, IsolationLevel isolation, Runnable wake) {
         Waiter waiter = new Waiter(offset, wake);
         synchronized (this) {
-            if (highWatermark <= offset) {
+            if (loading || highWatermark <= offset) {
                 waiters.add(waiter);
                 return waiter;
             }
@@ -522,6 +550,6 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
 
     @Override
     public long followerEndOffset(int node) {
-        return -1;
+        return followerEndOffset;
     }
 }

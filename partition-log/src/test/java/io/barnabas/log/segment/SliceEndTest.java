@@ -1,0 +1,131 @@
+package io.barnabas.log.segment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.LogSlice;
+import io.barnabas.log.index.Indexes;
+import io.barnabas.log.index.LogIndex;
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.Batches;
+import io.barnabas.log.rules.Seeds;
+import io.barnabas.log.segment.Fixture.Stored;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Slices of a long segment end at the right batch, which is found with few reads of the file. */
+class SliceEndTest {
+
+    private static final int BATCHES = 1_200;
+    private static final int MAX_READS = 20;
+
+    @TempDir
+    Path temp;
+
+    private final AtomicInteger reads = new AtomicInteger();
+    private final SegmentFiles files = new ForwardingFiles(SegmentFiles.direct()) {
+        @Override
+        public FileChannel open(Path file) throws IOException {
+            return new ForwardingChannel(super.open(file)) {
+                @Override
+                public int read(ByteBuffer into, long position) throws IOException {
+                    reads.incrementAndGet();
+                    return super.read(into, position);
+                }
+            };
+        }
+    };
+
+    @Test
+    void aSliceHasAllBatchesThatFit() throws Exception {
+        Seeds.run("ends of slices", 2, random -> {
+            SegmentLogConfig config = new SegmentLogConfig(1 << 30, 3_600_000, 4_096, DecompressionBudget.alone());
+            try (LogIndex index = Indexes.open(Files.createTempDirectory(temp, "index"));
+                    SegmentLog log = SegmentLog.open(
+                            files,
+                            Files.createTempDirectory(temp, "log"),
+                            config,
+                            index.partition(UUID.randomUUID()),
+                            0)) {
+                List<BatchHeader> batches = fill(log, random);
+                index.flush();
+                for (int i = 0; i < 300; i++) {
+                    check(log, batches, random);
+                }
+            }
+        });
+    }
+
+    /** Appends stretches of small and of large batches, with gaps between some. */
+    private static List<BatchHeader> fill(SegmentLog log, SplittableRandom random) throws IOException {
+        List<BatchHeader> batches = new ArrayList<>();
+        for (int i = 0; i < BATCHES; i++) {
+            ByteBuffer batch = Batches.random(random, 8, i / 200 % 2 == 0 ? 100 : 3_000, 1_000);
+            Stored stored = Fixture.stored(batch, log.logEndOffset() + (i % 7 == 6 ? random.nextInt(9) : 0), 1);
+            log.append(List.of(Pending.of(stored.header(), stored.bytes())), 0);
+            batches.add(stored.header());
+        }
+        return batches;
+    }
+
+    private void check(SegmentLog log, List<BatchHeader> batches, SplittableRandom random) throws IOException {
+        long end = log.logEndOffset();
+        int first = BATCHES - 1 - random.nextInt(random.nextBoolean() ? BATCHES : 2 * TailPositions.KEPT);
+        long offset = batches.get(first).lastOffset();
+        long upper = random.nextBoolean() ? end : random.nextLong(offset, end + 1);
+        int maxBytes = random.nextInt(random.nextBoolean() ? 10_000 : 2_000_000);
+        boolean atLeastOne = random.nextBoolean();
+        long position = batches.subList(0, first).stream()
+                .mapToLong(BatchHeader::sizeInBytes)
+                .sum();
+        int size = 0;
+        for (BatchHeader batch : batches.subList(first, BATCHES)) {
+            if (batch.nextOffset() > upper || size + batch.sizeInBytes() > maxBytes && !(atLeastOne && size == 0)) {
+                break;
+            }
+            size += batch.sizeInBytes();
+        }
+
+        reads.set(0);
+        LogSlice recent = log.recentSlice(offset, upper, maxBytes, atLeastOne);
+        assertThat(reads).as("reads for a recent slice").hasValue(0);
+        if (first < BATCHES - TailPositions.KEPT) {
+            assertThat(recent).isNull();
+        } else if (recent != null) {
+            assertSlice(recent, position, size);
+        }
+        assertSlice(log.slice(offset, upper, maxBytes, atLeastOne), position, size);
+        assertThat(reads).as("reads for %s bytes", size).hasValueLessThanOrEqualTo(MAX_READS);
+    }
+
+    private static void assertSlice(LogSlice slice, long position, int size) {
+        slice.release();
+        assertThat(slice.sizeInBytes()).isEqualTo(size);
+        if (size > 0) {
+            assertThat(slice.position()).isEqualTo(position);
+        }
+    }
+
+    @Test
+    void batchesThatWereWrittenLongAgoAreNotRecent() {
+        BatchHeader batch = Fixture.stored(Batches.random(new SplittableRandom(1), 1, 10, 1_000), 0, 1)
+                .header();
+        TailPositions tail = new TailPositions();
+        tail.add(batch, 0, 5);
+
+        TailPositions.Range range = tail.range(0, batch.nextOffset(), 1, true);
+
+        assertThat(range.isRecent(4 + TailPositions.RECENT_NS)).isTrue();
+        assertThat(range.isRecent(5 + TailPositions.RECENT_NS)).isFalse();
+    }
+}
