@@ -98,18 +98,6 @@ public interface PartitionReplica {
      */
     Registration watch(Runnable listener);
 
-    /** Whether a read at an offset would wait for a download, which this call begins. */
-    default boolean isLoading(long offset) {
-        if (!offsets().isRemote(offset)) {
-            return false;
-        }
-        ReadOutcome outcome = read(offset, 0, false);
-        if (outcome instanceof ReadOutcome.Records none) {
-            none.records().release();
-        }
-        return outcome instanceof ReadOutcome.Loading;
-    }
-
     /** Reads batches up to the high watermark. */
     default ReadOutcome read(long offset, int maxBytes, boolean atLeastOne) {
         return read(offset, maxBytes, atLeastOne, IsolationLevel.READ_UNCOMMITTED);

@@ -57,6 +57,7 @@ public final class SharedPartition {
     private final DeadLetters deadLetters;
     private final SharePlace place;
     private final PartitionReplica replica;
+    private final ShareReader reader;
     private final int leaderEpoch;
     /** Called when the partition is closed. */
     private final Consumer<SharedPartition> closing;
@@ -105,6 +106,7 @@ public final class SharedPartition {
         this.deadLetters = deadLetters;
         this.place = place;
         this.replica = replica;
+        this.reader = new ShareReader(replica, this::passOn);
         this.leaderEpoch = leaderEpoch;
         this.closing = closing;
     }
@@ -260,7 +262,11 @@ public final class SharedPartition {
 
     private Found read(String member, Demand demand, int maxBytes, long from, ShareSettings settings) {
         int enough = (int) Math.min(maxBytes, Math.max(LEAST_READ, recordBytes * demand.records()));
-        return switch (replica.read(from, enough, true, settings.isolation())) {
+        Optional<ReadOutcome> outcome = reader.read(from, enough, settings.isolation());
+        if (outcome.isEmpty()) {
+            return nothing();
+        }
+        return switch (outcome.get()) {
             case ReadOutcome.OutOfRange out -> nothing();
             case ReadOutcome.Loading loading -> nothing();
             case ReadOutcome.Unavailable gone -> new Found.Failed(Errors.KAFKA_STORAGE_ERROR);
@@ -276,7 +282,7 @@ public final class SharedPartition {
                     long count =
                             headers.getLast().lastOffset() - headers.getFirst().baseOffset() + 1;
                     recordBytes = records.records().sizeInBytes() / count + 1;
-                    List<ShareLedger.ReadBatch> batches = headers.stream()
+                    List<ShareLedger.ReadBatch> batches = within(maxBytes, headers).stream()
                             .map(header -> new ShareLedger.ReadBatch(
                                     header.baseOffset(),
                                     header.lastOffset(),
@@ -296,6 +302,18 @@ public final class SharedPartition {
                 }
             }
         };
+    }
+
+    /** Returns the first batches that fit into a number of bytes, and at least one. */
+    private static List<BatchHeader> within(int maxBytes, List<BatchHeader> headers) {
+        int count = 1;
+        for (long bytes = headers.getFirst().sizeInBytes(); count < headers.size(); count++) {
+            bytes += headers.get(count).sizeInBytes();
+            if (bytes > maxBytes) {
+                break;
+            }
+        }
+        return headers.subList(0, count);
     }
 
     private static boolean isAborted(BatchHeader batch, List<AbortedTransaction> aborted) {
@@ -465,6 +483,7 @@ public final class SharedPartition {
             lost = unwritten;
             unwritten = new ArrayList<>();
             growth.ifPresent(Registration::close);
+            reader.close();
             wakeAll();
         }
         LOG.debug("{} is closed: {}", place, why);
@@ -504,7 +523,7 @@ public final class SharedPartition {
             wakeAll();
             return;
         }
-        if (ledger.isEmpty()) {
+        if (ledger.isEmpty() || reader.isWaiting()) {
             return;
         }
         ShareSettings settings = settings();
@@ -512,7 +531,7 @@ public final class SharedPartition {
         if (next.isEmpty()) {
             return;
         }
-        if (next.getAsLong() < replica.offsets().limit(settings.isolation()) && !replica.isLoading(next.getAsLong())) {
+        if (next.getAsLong() < replica.offsets().limit(settings.isolation())) {
             waiters.poll().wake().run();
         } else if (!watching) {
             watching = true;

@@ -101,7 +101,8 @@ final class SessionConsumer {
         Map<TopicPartition, PartitionData> partitions = new LinkedHashMap<>();
         response.responses()
                 .forEach(topic -> topic.partitions()
-                        .forEach(data -> partitions.put(new TopicPartition(topic.topic(), data.partitionIndex()), data)));
+                        .forEach(data ->
+                                partitions.put(new TopicPartition(topic.topic(), data.partitionIndex()), data)));
         return partitions;
     }
 

@@ -275,7 +275,11 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
 
     @Override
     public synchronized Offsets offsets() {
-        return new Offsets(logStartOffset, highWatermark, logEndOffset, Math.min(Math.max(logStartOffset, stableOffset), highWatermark));
+        return new Offsets(
+                logStartOffset,
+                highWatermark,
+                logEndOffset,
+                Math.min(Math.max(logStartOffset, stableOffset), highWatermark));
     }
 
     @Override
