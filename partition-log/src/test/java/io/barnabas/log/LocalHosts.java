@@ -55,6 +55,7 @@ final class LocalHosts implements AutoCloseable {
     private volatile ScrubConfig scrub = ScrubConfig.OFF;
     private volatile IntFunction<Optional<RemoteStorageConfig>> remote = id -> Optional.empty();
     private volatile boolean haveRecoveryPoints = true;
+    private volatile boolean filesOnFirstWrite = true;
 
     LocalHosts(Path directory, int count, FlushMode flushMode) throws IOException {
         this(directory, count, flushMode, id -> SegmentFiles.direct());
@@ -83,6 +84,11 @@ final class LocalHosts implements AutoCloseable {
     /** Whether only releases have run that keep recovery points. */
     void haveRecoveryPoints(boolean have) {
         haveRecoveryPoints = have;
+    }
+
+    /** Whether replicas that are created from now on have no files until they are written. */
+    void filesOnFirstWrite(boolean deferred) {
+        filesOnFirstWrite = deferred;
     }
 
     Path directory(int id) {
@@ -135,7 +141,7 @@ final class LocalHosts implements AutoCloseable {
                         haveRecoveryPoints,
                         () -> haveRecoveryPoints,
                         () -> haveRecoveryPoints,
-                        () -> haveRecoveryPoints)));
+                        () -> haveRecoveryPoints && filesOnFirstWrite)));
         running.put(id, host);
         return host;
     }

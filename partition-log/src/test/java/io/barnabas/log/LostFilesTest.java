@@ -150,6 +150,7 @@ class LostFilesTest {
     @Test
     void whatAnOlderVersionHasLeftOpensWholeAndIsGuardedFromThenOn() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
+            hosts.filesOnFirstWrite(false);
             UUID whole = hosts.create("whole", SMALL);
             UUID empty = hosts.create("empty", SMALL);
             UUID lost = hosts.create("lost", SMALL);

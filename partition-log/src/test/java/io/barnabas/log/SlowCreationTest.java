@@ -46,6 +46,7 @@ class SlowCreationTest {
     @Test
     void aReplicaIsMadeOnceHoweverOftenItIsAskedFor() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC, id -> stalling)) {
+            hosts.filesOnFirstWrite(false);
             PartitionSpec spec = new PartitionSpec(
                     UUID.randomUUID(),
                     "t",

@@ -5,14 +5,12 @@ import io.barnabas.log.directory.ReplicaStates.Item;
 import io.barnabas.log.index.IndexConfig;
 import io.barnabas.log.index.IndexResources;
 import io.barnabas.log.index.IndexSink;
-import io.barnabas.log.rules.DirectoryChoice;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,15 +37,15 @@ public final class LogDirectories implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectories.class);
 
     private final Map<String, LogDirectory> directories = new LinkedHashMap<>();
-    private final Map<UUID, String> reserved = new HashMap<>();
-    private final Map<UUID, LogDirectory> preferred = new ConcurrentHashMap<>();
     private final Map<UUID, String> lost = new ConcurrentHashMap<>();
     private final List<Consumer<LogDirectory>> offlineListeners = new CopyOnWriteArrayList<>();
     private final IndexResources memory;
     private final Path placesFile;
     private final ReplicaPlaces places;
+    private final DirectoryChooser chooser;
     private final SegmentFiles files;
     private final Listener listener;
+    private volatile boolean closed;
 
     private LogDirectories(
             List<LogDirectoryConfig> configs,
@@ -58,6 +57,7 @@ public final class LogDirectories implements Closeable {
         configs.forEach(config -> directories.put(config.id(), new LogDirectory(config)));
         this.placesFile = placesFile;
         this.places = ReplicaPlaces.read(placesFile);
+        this.chooser = new DirectoryChooser(places);
         this.files = files;
         this.listener = listener;
         this.memory = new IndexResources(indexConfig);
@@ -183,7 +183,7 @@ public final class LogDirectories implements Closeable {
         Optional<Place> place = places.get(partitionId);
         if (place.isPresent()) {
             Place known = place.get();
-            record(() -> places.put(
+            record(places.put(
                     partitionId, new Place(known.directory(), known.topic(), known.partition(), incarnation)));
         }
     }
@@ -237,21 +237,85 @@ public final class LogDirectories implements Closeable {
     public void prepare(UUID partitionId, PartitionProperties name, long incarnation, FirstState first)
             throws IOException {
         if (places.get(partitionId).isPresent()) {
-            requireFiles(partitionId);
+            home(partitionId);
             first.storeIn(statesOf(partitionId), partitionId);
             return;
         }
-        LogDirectory chosen = reserve(partitionId);
+        LogDirectory chosen = chooser.reserve(partitionId, online());
         try {
             make(partitionId, name, incarnation, first, chosen);
         } catch (IOException e) {
             check(chosen);
             throw e;
         } finally {
-            synchronized (reserved) {
-                reserved.remove(partitionId);
-            }
+            chooser.release(chosen);
         }
+    }
+
+    /**
+     * Creates a replica without files, in a log directory that is chosen here: stores its state, and then its place. The files
+     * are created by its first write, see {@link #home}.
+     *
+     * @param blocking runs what may wait for a disk, after a failure
+     * @return completes when the replica is durable, on a thread that must not be kept waiting
+     * @throws IOException when no log directory can take the replica
+     */
+    public CompletableFuture<Void> register(
+            UUID partitionId, PartitionProperties name, long incarnation, FirstState first, Executor blocking)
+            throws IOException {
+        LogDirectory chosen = chooser.reserve(partitionId, online());
+        Place place = new Place(chosen.id(), name.topic(), name.partition(), incarnation);
+        Map<Item, byte[]> items =
+                Map.of(Item.STATE, first.state(), Item.RECOVERY_POINT, first.recoveryPoint(), Item.NAME, name.encode());
+        return chosen.states()
+                .map(states -> states.store(partitionId, items))
+                .orElseGet(() -> CompletableFuture.failedFuture(new IOException(reason(chosen))))
+                .exceptionallyComposeAsync(
+                        failure -> {
+                            check(chosen);
+                            return CompletableFuture.failedFuture(failure);
+                        },
+                        blocking)
+                .thenCompose(stored -> places.put(partitionId, place)
+                        .exceptionallyComposeAsync(
+                                failure -> CompletableFuture.failedFuture(cannotRecord(failure)), blocking))
+                .whenComplete((done, failure) -> chooser.release(chosen));
+    }
+
+    /**
+     * The directory of a replica, and the file system for its log.
+     *
+     * @param root does not exist yet when {@code files} create it at the first write
+     */
+    public record Home(Path root, SegmentFiles files) {}
+
+    /**
+     * Returns where a replica's log is opened.
+     *
+     * @throws IOException when its log directory is offline, or files are gone that it must have
+     */
+    public Home home(UUID partitionId) throws IOException {
+        LogDirectory directory = onlineHome(partitionId);
+        Path root = directory.replica(partitionId);
+        if (statesOf(partitionId).isUnwritten(partitionId)) {
+            return new Home(
+                    root,
+                    DeferredFiles.of(
+                            files, directory, partitionId, nameOf(partitionId).orElseThrow()));
+        }
+        if (!Files.isDirectory(root)) {
+            throw new IOException("its files are gone from " + directory);
+        }
+        return new Home(root, files);
+    }
+
+    private LogDirectory onlineHome(UUID partitionId) throws IOException {
+        LogDirectory home =
+                of(partitionId).orElseThrow(() -> new IOException("its log directory is not among log.dirs"));
+        if (!home.isOnline()) {
+            throw new IOException(reason(home));
+        }
+        return home;
     }
 
     /**
@@ -269,36 +333,16 @@ public final class LogDirectories implements Closeable {
     }
 
     /**
-     * Checks that a replica's files are there.
-     *
-     * @throws IOException when they are not
-     */
-    public void requireFiles(UUID partitionId) throws IOException {
-        LogDirectory home =
-                of(partitionId).orElseThrow(() -> new IOException("its log directory is not among log.dirs"));
-        if (!home.isOnline()) {
-            throw new IOException(reason(home));
-        }
-        if (!Files.isDirectory(home.replica(partitionId))) {
-            throw new IOException("its files are gone from " + home);
-        }
-    }
-
-    /**
      * Returns the directory of a replica whose files are to be used however much is left of them; creates it when it is
      * gone.
      *
      * @throws IOException when its log directory is offline
      */
     public Path salvage(UUID partitionId, PartitionProperties name) throws IOException {
-        LogDirectory home =
-                of(partitionId).orElseThrow(() -> new IOException("its log directory is not among log.dirs"));
-        if (!home.isOnline()) {
-            throw new IOException(reason(home));
-        }
+        LogDirectory home = onlineHome(partitionId);
         Files.createDirectories(home.replica(partitionId));
         name.write(home.replica(partitionId));
-        home.syncReplicas();
+        home.syncReplicas(home.replicaCreated(), files);
         return home.replica(partitionId);
     }
 
@@ -311,24 +355,28 @@ public final class LogDirectories implements Closeable {
 
     /** Sets the log directory in which a replica is created the next time, instead of a chosen one. */
     public void prefer(UUID partitionId, LogDirectory target) {
-        preferred.put(partitionId, target);
+        chooser.prefer(partitionId, target);
     }
 
     /** Completes a move: a replica's copy in {@code target} is whole and on disk, and is its only place from now on. */
     void moved(UUID partitionId, LogDirectory target) throws IOException {
         Place from = places.get(partitionId).orElseThrow(() -> new IOException("the replica was removed"));
         ReplicaStates old = statesOf(partitionId);
+        // The recovery point of the replica's stop may still be queued.
+        old.awaitStored();
         for (Item item : Item.values()) {
             Optional<byte[]> kept = old.read(partitionId, item);
             if (kept.isPresent() && target.states().isPresent()) {
                 target.states().get().store(partitionId, item, kept.get()).join();
             }
         }
-        record(() ->
-                places.put(partitionId, new Place(target.id(), from.topic(), from.partition(), from.incarnation())));
+        record(places.put(partitionId, new Place(target.id(), from.topic(), from.partition(), from.incarnation())));
         old.remove(partitionId);
-        Files.move(PlaceScan.beside(target.replica(partitionId), PlaceScan.COPY), target.replica(partitionId));
-        LogDirectory.sync(target.partitions());
+        Path copy = PlaceScan.beside(target.replica(partitionId), PlaceScan.COPY);
+        if (Files.exists(copy)) {
+            Files.move(copy, target.replica(partitionId));
+            LogDirectory.sync(target.partitions());
+        }
     }
 
     private void make(
@@ -336,47 +384,19 @@ public final class LogDirectories implements Closeable {
             throws IOException {
         Files.createDirectories(chosen.replica(partitionId));
         name.write(chosen.replica(partitionId));
-        chosen.syncReplicas();
+        chosen.syncReplicas(chosen.replicaCreated(), files);
         // Stored before the place is recorded: a replica with a place and no stored state counts as one that has lost
         // its state.
         first.storeIn(
                 chosen.states().orElseThrow(() -> new IOException("log directory " + chosen + " is offline")),
                 partitionId);
-        record(() -> places.put(partitionId, new Place(chosen.id(), name.topic(), name.partition(), incarnation)));
-    }
-
-    /** Chooses a log directory for a new replica; replicas that are being created at the same time count already. */
-    private LogDirectory reserve(UUID partitionId) throws IOException {
-        LogDirectory wanted = preferred.remove(partitionId);
-        if (wanted != null && wanted.isOnline()) {
-            return wanted;
-        }
-        List<LogDirectory> online = online();
-        if (online.size() == 1) {
-            return online.getFirst();
-        }
-        synchronized (reserved) {
-            List<DirectoryChoice.Candidate> candidates = online.stream()
-                    .map(directory -> new DirectoryChoice.Candidate(
-                            directory.id(),
-                            places.count(directory.id())
-                                    + (int) reserved.values().stream()
-                                            .filter(directory.id()::equals)
-                                            .count(),
-                            directory.usableBytes()))
-                    .toList();
-            LogDirectory chosen = DirectoryChoice.choose(candidates)
-                    .map(directories::get)
-                    .orElseThrow(() -> new IOException("no log directory is online"));
-            reserved.put(partitionId, chosen.id());
-            return chosen;
-        }
+        record(places.put(partitionId, new Place(chosen.id(), name.topic(), name.partition(), incarnation)));
     }
 
     /** Forgets a replica and deletes what is left of its files, index entries and stored state. */
     public void forget(UUID partitionId) throws IOException {
         Optional<LogDirectory> home = of(partitionId);
-        record(() -> places.remove(partitionId));
+        record(places.remove(partitionId));
         lost.remove(partitionId);
         if (home.isEmpty() || !home.get().isOnline()) {
             return;
@@ -395,20 +415,22 @@ public final class LogDirectories implements Closeable {
         return home.map(directory -> directory.replica(partitionId)).filter(Files::isDirectory);
     }
 
-    @FunctionalInterface
-    private interface Change {
-        void run() throws IOException;
+    /** Waits for a change of the record of places. */
+    private void record(CompletableFuture<Void> change) throws IOException {
+        try {
+            GroupCommit.await(change);
+        } catch (IOException e) {
+            throw cannotRecord(e);
+        }
     }
 
-    private void record(Change change) throws IOException {
-        try {
-            change.run();
-        } catch (IOException e) {
-            String reason = "cannot write " + placesFile + ": " + e;
+    private IOException cannotRecord(Throwable failure) {
+        String reason = "cannot write " + placesFile + ": " + failure;
+        if (!closed) {
             // The file is in the metadata directory.
             listener.failed(Objects.requireNonNull(placesFile.getParent()), reason, online().size());
-            throw new IOException(reason, e);
         }
+        return new IOException(reason, failure);
     }
 
     /** Calls {@code listener} when a directory goes offline, on a thread that may block. */
@@ -423,7 +445,7 @@ public final class LogDirectories implements Closeable {
 
     /** Checks whether a log directory can still be written; takes it offline when not. */
     void check(LogDirectory directory) {
-        if (!directory.isOnline()) {
+        if (closed || !directory.isOnline()) {
             return;
         }
         broken(directory).ifPresent(reason -> takeOffline(directory, reason));
@@ -462,6 +484,7 @@ public final class LogDirectories implements Closeable {
 
     @Override
     public void close() throws IOException {
+        closed = true;
         IOException failure = null;
         for (LogDirectory directory : directories.values()) {
             try {

@@ -29,6 +29,9 @@ public final class LogDirectory {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
 
+    /** The directory of a replica's log, within the replica's directory. */
+    static final String LOG_NAME = "log";
+
     private static final String PARTITIONS = "partitions";
     private static final String JOURNAL = "journal";
     private static final String STATES = "replicas";
@@ -242,13 +245,17 @@ public final class LogDirectory {
         return status().usableBytes();
     }
 
-    /** Makes the entry of a replica's new directory durable. Calls for several replicas at the same time share one sync. */
-    void syncReplicas() throws IOException {
-        long position = named.incrementAndGet();
+    /** Notes that a replica's directory was created; returns the number for {@link #syncReplicas}. */
+    long replicaCreated() {
+        return named.incrementAndGet();
+    }
+
+    /** Makes the name of a replica's new directory durable. One sync serves all that were created before it. */
+    void syncReplicas(long creation, SegmentFiles files) throws IOException {
         synchronized (syncing) {
-            if (synced < position) {
+            if (synced < creation) {
                 long upTo = named.get();
-                sync(partitions());
+                files.syncDirectory(partitions());
                 synced = upTo;
             }
         }

@@ -1,7 +1,7 @@
 package io.barnabas.log.directory;
 
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,21 +20,34 @@ public record PartitionProperties(String topic, int partition) {
     /** Reads the file in a replica's directory. */
     public static PartitionProperties read(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
-        Properties properties = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            properties.load(reader);
-            return new PartitionProperties(
-                    properties.getProperty("topic"), Integer.parseInt(properties.getProperty("partition")));
+        try {
+            return decode(Files.readAllBytes(file));
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " does not name a partition", e);
         }
     }
 
-    /** Writes the file unless it is there. */
+    /** @throws IllegalArgumentException when the bytes do not name a partition */
+    static PartitionProperties decode(byte[] bytes) throws IOException {
+        Properties properties = new Properties();
+        properties.load(new StringReader(new String(bytes, StandardCharsets.UTF_8)));
+        return new PartitionProperties(
+                properties.getProperty("topic"), Integer.parseInt(properties.getProperty("partition")));
+    }
+
+    byte[] encode() {
+        return ("topic=" + topic + "\npartition=" + partition + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Writes the file, unless it is there and not empty. It is not synced, so a power cut may leave it empty. */
     public void write(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
-        if (!Files.exists(file)) {
-            Files.writeString(file, "topic=" + topic + "\npartition=" + partition + "\n", StandardCharsets.UTF_8);
+        if (!Files.exists(file) || Files.size(file) == 0) {
+            overwrite(directory);
         }
+    }
+
+    void overwrite(Path directory) throws IOException {
+        Files.write(directory.resolve(FILE), encode());
     }
 }

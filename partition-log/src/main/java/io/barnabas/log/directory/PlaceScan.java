@@ -71,6 +71,10 @@ final class PlaceScan {
             for (LogDirectory directory : online) {
                 attempt(directory, failed, () -> list(directory));
             }
+            Set<UUID> withFiles = Set.copyOf(traces.keySet());
+            for (LogDirectory directory : online) {
+                attempt(directory, failed, () -> listUnwritten(directory, withFiles));
+            }
             if (failed.isEmpty() && decideAll()) {
                 return Map.copyOf(lost);
             }
@@ -122,6 +126,26 @@ final class PlaceScan {
     }
 
     /**
+     * Finds the replicas that have no files because they were never written. A move or a removal may have left such a stored
+     * state behind, so it counts only at the recorded place, or when nothing else is known of the replica.
+     */
+    private void listUnwritten(LogDirectory directory, Set<UUID> withFiles) throws IOException {
+        ReplicaStates states = directory.states().orElse(null);
+        if (states == null) {
+            return;
+        }
+        for (UUID id : states.having(ReplicaStates.Item.NAME)) {
+            boolean belongsHere = places.get(id)
+                    .map(place -> place.directory().equals(directory.id()))
+                    .orElse(!withFiles.contains(id));
+            // The copy of a move at the recorded place has the replica's files, and only lacks its name.
+            if (belongsHere && !of(id).copies().contains(directory.id()) && states.isUnwritten(id)) {
+                of(id).found().add(directory.id());
+            }
+        }
+    }
+
+    /**
      * Whether a replica has ever run. If the node stopped while it was creating the replica, only the name is there, and the
      * replica never took part. A replica whose place is recorded did, whatever is left of it.
      */
@@ -136,7 +160,7 @@ final class PlaceScan {
                                 .get()
                                 .read(id, ReplicaStates.Item.STATE)
                                 .isPresent()
-                || Files.exists(directory.replica(id).resolve("log"));
+                || Files.exists(directory.replica(id).resolve(LogDirectory.LOG_NAME));
     }
 
     private Traces of(UUID partitionId) {
@@ -188,7 +212,9 @@ final class PlaceScan {
             case Step.DeleteOld old -> delete(files);
             case Step.SetAside aside -> {
                 Utils.delete(beside(files, ASIDE).toFile());
-                Files.move(files, beside(files, ASIDE));
+                if (Files.exists(files)) {
+                    Files.move(files, beside(files, ASIDE));
+                }
             }
             case Step.DeleteAside aside -> Utils.delete(beside(files, ASIDE).toFile());
         }
@@ -239,8 +265,13 @@ final class PlaceScan {
      */
     private static PartitionProperties name(UUID partitionId, LogDirectory directory) {
         try {
-            return PartitionProperties.read(directory.replica(partitionId));
-        } catch (IOException e) {
+            Optional<byte[]> stored = directory.states().isPresent()
+                    ? directory.states().get().read(partitionId, ReplicaStates.Item.NAME)
+                    : Optional.empty();
+            return stored.isPresent()
+                    ? PartitionProperties.decode(stored.get())
+                    : PartitionProperties.read(directory.replica(partitionId));
+        } catch (IOException | IllegalArgumentException e) {
             return new PartitionProperties(partitionId.toString(), -1);
         }
     }

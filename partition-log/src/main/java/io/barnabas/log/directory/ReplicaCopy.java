@@ -79,9 +79,12 @@ final class ReplicaCopy {
      * @return the number of bytes copied
      */
     long copyClosed() throws IOException {
+        if (Files.notExists(from.resolve(LogDirectory.LOG_NAME))) {
+            return 0;
+        }
         long before = copiedBytes;
         List<Path> segments;
-        try (Stream<Path> entries = Files.list(from.resolve("log"))) {
+        try (Stream<Path> entries = Files.list(from.resolve(LogDirectory.LOG_NAME))) {
             segments = entries.filter(file -> file.getFileName().toString().matches(SEGMENT))
                     .sorted()
                     .toList();
@@ -104,9 +107,12 @@ final class ReplicaCopy {
 
     /**
      * Copies all new and changed files, and deletes those that are gone from the original; the replica must be stopped. The
-     * copy is durable on return.
+     * copy is durable on return. Of a replica without files there is no copy.
      */
     void copyRest() throws IOException {
+        if (copied.isEmpty() && Files.notExists(from)) {
+            return;
+        }
         Set<Path> directories = new TreeSet<>();
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
             @Override

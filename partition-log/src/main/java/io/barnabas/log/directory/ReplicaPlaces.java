@@ -9,10 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * change is the moment at which a move takes place.
  *
  * <p>A text file of lines that end in their CRC-32C, appended to and synced at each change, rewritten at each start. A torn
- * or damaged line is ignored: for a log directory that is online, the replicas' files tell the same.
+ * or damaged line is ignored: for a log directory that is online, the replicas' files or stored states tell the same.
  */
 final class ReplicaPlaces implements Closeable {
 
@@ -29,13 +32,16 @@ final class ReplicaPlaces implements Closeable {
     private static final String GONE = "gone";
 
     private final Path file;
-    private final Map<UUID, Place> places = new HashMap<>();
-    private final Object syncing = new Object();
-    /** Open from {@link #rewrite} to {@link #close}. */
-    private @Nullable FileChannel channel;
+    private final Map<UUID, Place> places = new ConcurrentHashMap<>();
+    /** The number of replicas by the id of their log directory. */
+    private final Map<String, Integer> counts = new ConcurrentHashMap<>();
 
-    private long written;
-    private long synced;
+    private final GroupCommit<Change> changes = new GroupCommit<>("replica-places", this::append);
+    /** Open from {@link #rewrite} to {@link #close}. */
+    private volatile @Nullable FileChannel channel;
+
+    /** @param place null when the replica is gone */
+    private record Change(UUID partitionId, @Nullable Place place) {}
 
     /**
      * The place of a replica.
@@ -55,11 +61,9 @@ final class ReplicaPlaces implements Closeable {
      * Reads the record; a missing file is an empty record. {@link #rewrite} must follow before the record can be changed.
      */
     static ReplicaPlaces read(Path file) throws IOException {
+        String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         ReplicaPlaces places = new ReplicaPlaces(file);
-        if (Files.exists(file)) {
-            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-            text.lines().forEach(places::replay);
-        }
+        text.lines().forEach(places::replay);
         return places;
     }
 
@@ -70,16 +74,20 @@ final class ReplicaPlaces implements Closeable {
         }
         String[] words = line.substring(0, end).split(" ", -1);
         if (words[0].equals(AT) && words.length == 6) {
-            places.put(
+            set(
                     UUID.fromString(words[1]),
-                    new Place(words[2], words[3], Integer.parseInt(words[4]), Long.parseLong(words[5])));
+                    new Place(
+                            words[2].intern(),
+                            words[3].intern(),
+                            Integer.parseInt(words[4]),
+                            Long.parseLong(words[5])));
         } else if (words[0].equals(GONE) && words.length == 2) {
-            places.remove(UUID.fromString(words[1]));
+            set(UUID.fromString(words[1]), null);
         }
     }
 
-    /** Replaces the file by the places in memory, and opens it for changes. */
-    synchronized void rewrite() throws IOException {
+    /** Replaces the file by the places in memory, and opens it for changes. Called once. */
+    void rewrite() throws IOException {
         StringBuilder text = new StringBuilder();
         places.forEach((partitionId, place) -> text.append(line(partitionId, place)));
         Path draft = file.resolveSibling(file.getFileName() + ".tmp");
@@ -88,79 +96,66 @@ final class ReplicaPlaces implements Closeable {
             write(drafted, text.toString());
             drafted.force(true);
         }
-        close();
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         LogDirectory.sync(LogDirectory.parentOf(file));
         channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
     }
 
     /** Sets a place in memory, as found among the replicas' files; {@link #rewrite} makes it durable. */
-    synchronized void adopt(UUID partitionId, Place place) {
-        places.put(partitionId, place);
+    void adopt(UUID partitionId, Place place) {
+        set(partitionId, place);
     }
 
-    /** Records a replica's place, durable on return. */
-    void put(UUID partitionId, Place place) throws IOException {
-        long position;
-        synchronized (this) {
-            write(opened(), line(partitionId, place));
-            places.put(partitionId, place);
-            position = ++written;
+    private void set(UUID partitionId, @Nullable Place place) {
+        Place old = place == null ? places.remove(partitionId) : places.put(partitionId, place);
+        if (place != null) {
+            counts.merge(place.directory(), 1, Integer::sum);
         }
-        syncTo(position);
-    }
-
-    /** Removes a replica's place, durable on return. */
-    void remove(UUID partitionId) throws IOException {
-        long position;
-        synchronized (this) {
-            if (!places.containsKey(partitionId)) {
-                return;
-            }
-            write(opened(), line(GONE + " " + partitionId));
-            places.remove(partitionId);
-            position = ++written;
-        }
-        syncTo(position);
-    }
-
-    private FileChannel opened() {
-        if (channel == null) {
-            throw new IllegalStateException(file + " is closed");
-        }
-        return channel;
-    }
-
-    /** Syncs the file up to a change. Changes at the same time share one sync. */
-    private void syncTo(long position) throws IOException {
-        synchronized (syncing) {
-            if (synced >= position) {
-                return;
-            }
-            long upTo;
-            FileChannel open;
-            synchronized (this) {
-                upTo = written;
-                open = opened();
-            }
-            open.force(false);
-            synced = upTo;
+        if (old != null) {
+            counts.merge(old.directory(), -1, Integer::sum);
         }
     }
 
-    synchronized Optional<Place> get(UUID partitionId) {
+    /** Records a replica's place; completes when that is durable. Changes at the same time share one sync. */
+    CompletableFuture<Void> put(UUID partitionId, Place place) {
+        return changes.add(List.of(new Change(partitionId, place)));
+    }
+
+    /** Removes a replica's place; completes when that is durable. */
+    CompletableFuture<Void> remove(UUID partitionId) {
+        return places.containsKey(partitionId)
+                ? changes.add(List.of(new Change(partitionId, null)))
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private void append(List<Change> together) throws IOException {
+        FileChannel open = channel;
+        if (open == null) {
+            throw new IllegalStateException(file + " is not open");
+        }
+        StringBuilder text = new StringBuilder();
+        for (Change change : together) {
+            Place place = change.place();
+            text.append(place == null ? line(GONE + " " + change.partitionId()) : line(change.partitionId(), place));
+        }
+        write(open, text.toString());
+        // Also when the sync fails, the next start may read these lines.
+        together.forEach(change -> set(change.partitionId(), change.place()));
+        open.force(false);
+    }
+
+    Optional<Place> get(UUID partitionId) {
         return Optional.ofNullable(places.get(partitionId));
     }
 
-    synchronized Map<UUID, Place> all() {
-        return Map.copyOf(places);
+    /** A view of all places. */
+    Map<UUID, Place> all() {
+        return Collections.unmodifiableMap(places);
     }
 
     /** The number of replicas in a log directory. */
-    synchronized int count(String directory) {
-        return (int) places.values().stream()
-                .filter(place -> place.directory().equals(directory))
-                .count();
+    int count(String directory) {
+        return counts.getOrDefault(directory, 0);
     }
 
     private static String line(UUID partitionId, Place place) {
@@ -186,10 +181,11 @@ final class ReplicaPlaces implements Closeable {
     }
 
     @Override
-    public synchronized void close() throws IOException {
-        if (channel != null) {
-            channel.close();
-            channel = null;
+    public void close() throws IOException {
+        changes.close();
+        FileChannel open = channel;
+        if (open != null) {
+            open.close();
         }
     }
 }

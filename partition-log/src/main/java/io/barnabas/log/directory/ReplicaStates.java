@@ -1,24 +1,30 @@
 package io.barnabas.log.directory;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.barnabas.log.index.DatabaseFiles;
 import io.barnabas.log.index.TableFormat;
+import io.barnabas.log.proto.DurableLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -50,8 +56,11 @@ final class ReplicaStates implements Closeable {
             .setStatsDumpPeriodSec(0);
     private final WriteOptions synced = new WriteOptions().setSync(true);
     private final RocksDB db;
-    private final BlockingQueue<Change> changes = new LinkedBlockingQueue<>();
-    private final Thread writer;
+    private final GroupCommit<Change> changes;
+    /** A read of a closed database would crash the process. */
+    private final ReadWriteLock closing = new ReentrantReadWriteLock();
+
+    private boolean closed;
 
     /** The items that are stored for a replica. */
     enum Item {
@@ -60,7 +69,9 @@ final class ReplicaStates implements Closeable {
         /** The recovery point of the replica's log. */
         RECOVERY_POINT(1),
         /** The mark of the log directory's journal, stored under the id {@link #DIRECTORY}. */
-        JOURNAL_MARK(2);
+        JOURNAL_MARK(2),
+        /** The topic and partition of a replica that was created without files. */
+        NAME(8);
 
         /** The last byte of the item's keys, except for those of {@link #STATE}, which lack it. It never changes. */
         private final byte code;
@@ -78,9 +89,7 @@ final class ReplicaStates implements Closeable {
     }
 
     /** @param value null to remove the key */
-    private record Change(byte[] key, byte @Nullable [] value, CompletableFuture<Void> done) {}
-
-    private static final Change END = new Change(new byte[0], null, new CompletableFuture<>());
+    private record Change(byte[] key, byte @Nullable [] value) {}
 
     /** A part of the stored states is lost, so that none of them can be relied on. */
     static final class DamagedException extends IOException {
@@ -106,7 +115,7 @@ final class ReplicaStates implements Closeable {
             closeOptions();
             throw e;
         }
-        writer = Thread.ofPlatform().daemon().name("replica-states").start(this::write);
+        changes = new GroupCommit<>("replica-states", this::write);
     }
 
     private RocksDB open(Path directory) throws IOException {
@@ -143,71 +152,113 @@ final class ReplicaStates implements Closeable {
 
     /** The value that was stored last; empty when there is none. */
     Optional<byte[]> read(UUID replica, Item item) throws IOException {
+        return reading(() -> Optional.ofNullable(db.get(item.key(replica))));
+    }
+
+    /** The replicas that have a value of an item. */
+    List<UUID> having(Item item) throws IOException {
+        return reading(() -> {
+            List<UUID> replicas = new ArrayList<>();
+            try (RocksIterator all = db.newIterator()) {
+                for (all.seekToFirst(); all.isValid(); all.next()) {
+                    ByteBuffer key = ByteBuffer.wrap(all.key());
+                    UUID replica = key.remaining() < 2 * Long.BYTES ? null : new UUID(key.getLong(), key.getLong());
+                    if (replica != null && Arrays.equals(key.array(), item.key(replica))) {
+                        replicas.add(replica);
+                    }
+                }
+                all.status();
+            }
+            return replicas;
+        });
+    }
+
+    /**
+     * Whether a replica may lack its files: it was created without any, and its recovery point says that they have never held
+     * anything durably.
+     */
+    boolean isUnwritten(UUID replica) throws IOException {
+        Optional<byte[]> stored = read(replica, Item.RECOVERY_POINT);
         try {
-            return Optional.ofNullable(db.get(item.key(replica)));
+            return stored.isPresent()
+                    && isNothing(DurableLog.parseFrom(stored.get()))
+                    && read(replica, Item.NAME).isPresent();
+        } catch (InvalidProtocolBufferException e) {
+            // The opening of the replica reports it.
+            return false;
+        }
+    }
+
+    private static boolean isNothing(DurableLog point) {
+        return point.getStartOffset() == 0 && point.getEndOffset() == 0 && !point.getHasAborted();
+    }
+
+    @FunctionalInterface
+    private interface Read<T> {
+        T run() throws RocksDBException;
+    }
+
+    private <T> T reading(Read<T> read) throws IOException {
+        closing.readLock().lock();
+        try {
+            if (closed) {
+                throw new IOException("the Raft state of replicas is closed");
+            }
+            return read.run();
         } catch (RocksDBException e) {
             throw new IOException("the Raft state of a replica cannot be read: " + e.getMessage(), e);
+        } finally {
+            closing.readLock().unlock();
         }
     }
 
     /** Replaces a stored value, or removes it when given null; completes when that and all earlier changes are durable. */
     CompletableFuture<Void> store(UUID replica, Item item, byte @Nullable [] value) {
-        return change(item.key(replica), value);
+        return changes.add(List.of(new Change(item.key(replica), value)));
+    }
+
+    /** Replaces several values, all or none; completes when that and all earlier changes are durable. */
+    CompletableFuture<Void> store(UUID replica, Map<Item, byte[]> values) {
+        List<Change> together = new ArrayList<>(values.size());
+        values.forEach((item, value) -> together.add(new Change(item.key(replica), value)));
+        return changes.add(together);
     }
 
     /** Removes all values of a replica; completes when that is durable. */
     CompletableFuture<Void> remove(UUID replica) {
-        change(Item.RECOVERY_POINT.key(replica), null);
-        return change(Item.STATE.key(replica), null);
+        return changes.add(Stream.of(Item.values())
+                .map(item -> new Change(item.key(replica), null))
+                .toList());
     }
 
-    private CompletableFuture<Void> change(byte[] key, byte @Nullable [] value) {
-        Change change = new Change(key, value, new CompletableFuture<>());
-        changes.add(change);
-        return change.done();
+    /** Waits until reads see all earlier changes. */
+    void awaitStored() throws IOException {
+        GroupCommit.await(changes.add(List.of()));
     }
 
-    private void write() {
-        List<Change> together = new ArrayList<>();
-        boolean open = true;
-        while (open) {
-            together.clear();
-            try {
-                together.add(changes.take());
-            } catch (InterruptedException e) {
-                return;
-            }
-            changes.drainTo(together);
-            open = !together.contains(END);
-            write(together);
-        }
-    }
-
-    private void write(List<Change> together) {
+    private void write(List<Change> together) throws IOException {
         try (WriteBatch batch = new WriteBatch()) {
             for (Change change : together) {
                 if (change.value() != null) {
                     batch.put(change.key(), change.value());
-                } else if (change != END) {
+                } else {
                     batch.delete(change.key());
                 }
             }
             db.write(synced, batch);
-            together.forEach(change -> change.done().complete(null));
         } catch (RocksDBException e) {
-            IOException failure =
-                    new IOException("the Raft state of a replica cannot be written: " + e.getMessage(), e);
-            together.forEach(change -> change.done().completeExceptionally(failure));
+            throw new IOException("the Raft state of a replica cannot be written: " + e.getMessage(), e);
         }
     }
 
     @Override
     public void close() {
-        changes.add(END);
+        changes.close();
+        closing.writeLock().lock();
         try {
-            writer.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            closed = true;
+        } finally {
+            closing.writeLock().unlock();
         }
         db.close();
         closeOptions();

@@ -21,6 +21,9 @@ final class RepairMark {
     private static final String NAME = "needs-repair";
     private static final int MAX_BYTES = 1 << 14;
 
+    /** The log's directory, the replica's, and {@code partitions/}. */
+    private static final int LEVELS = 3;
+
     private RepairMark() {}
 
     /** Whether a fault may have lost records that the replica has acknowledged. */
@@ -64,6 +67,11 @@ final class RepairMark {
             }
             channel.force(true);
         }
-        files.syncDirectory(directory);
+        // The fault may have been that of the log's first sync, before which its directories are not durable.
+        Path named = directory;
+        for (int level = 0; level < LEVELS && named != null; level++) {
+            files.syncDirectory(named);
+            named = named.getParent();
+        }
     }
 }

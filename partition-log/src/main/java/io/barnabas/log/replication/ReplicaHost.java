@@ -56,7 +56,7 @@ public final class ReplicaHost implements PartitionHost {
     private final LogDirectories directories;
     private final ReplicaEnvironment environment;
     private final DiskWriters disks;
-    /** Creates replicas: hundreds that are made at the same time share a few syncs. */
+    /** Creates replicas that have files: hundreds that are made at the same time share a few syncs. */
     private final ExecutorService making = Executors.newVirtualThreadPerTaskExecutor();
 
     private final ExecutorService blocking = Executors.newFixedThreadPool(
@@ -219,9 +219,10 @@ public final class ReplicaHost implements PartitionHost {
         boolean isDiskWell =
                 directories.of(id).filter(home -> home.offline().isEmpty()).isPresent();
         boolean isLeft = present != null && isDiskWell && ReplicaSalvage.isDue(spec, self);
-        return moves.cancel(id)
-                .thenCompose(settled -> isLeft ? stop(id) : erase(id))
-                .thenApplyAsync(gone -> isLeft ? opener.salvage(spec, self) : opener.create(spec, self), making);
+        CompletableFuture<Void> settled = moves.cancel(id);
+        return isLeft
+                ? settled.thenCompose(done -> stop(id)).thenApplyAsync(stopped -> opener.salvage(spec, self), making)
+                : settled.thenCompose(done -> erase(id)).thenCompose(gone -> opener.create(spec, self, making));
     }
 
     /** Whether the replica with this id is, or was, on this node's disks. */
@@ -270,6 +271,9 @@ public final class ReplicaHost implements PartitionHost {
     }
 
     private CompletableFuture<Void> erase(UUID id) {
+        if (!replicas.containsKey(id) && directories.incarnationOf(id).isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
         return stop(id).thenRunAsync(
                         () -> {
                             try {

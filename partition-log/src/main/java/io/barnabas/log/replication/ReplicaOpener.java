@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** Creates replicas and opens those that are on the disks, and adds them to the replicas of the node. */
@@ -96,7 +97,8 @@ final class ReplicaOpener {
     }
 
     private ReplicaLog.Opened openLog(UUID id, long incarnation, LocalReplica replica) throws IOException {
-        Path root = directories.filesOf(id).orElseThrow(() -> new IOException("its files are gone"));
+        LogDirectories.Home home = directories.home(id);
+        Path root = home.root();
         Path log = root.resolve(LocalReplica.LOG_DIRECTORY);
         Optional<byte[]> recoveryPoint = recoveryPoint(id, log);
         if (recoveryPoint.isEmpty() && !Files.isDirectory(log)) {
@@ -105,7 +107,7 @@ final class ReplicaOpener {
         }
         return ReplicaLog.open(
                 new ReplicaLog.Setting(
-                        config.files(),
+                        home.files(),
                         log,
                         id,
                         incarnation,
@@ -140,25 +142,48 @@ final class ReplicaOpener {
         replica.inLine(ReplicaDriver::begin);
     }
 
-    /** Creates an empty replica and runs it. */
-    PartitionReplica create(PartitionSpec spec, ReplicaId self) {
+    /**
+     * Creates an empty replica and runs it.
+     *
+     * @param making runs the creation of a replica with files, which waits for several syncs
+     */
+    CompletableFuture<PartitionReplica> create(PartitionSpec spec, ReplicaId self, Executor making) {
+        UUID id = spec.partitionId();
+        Optional<ReplicaId> firstLeader = spec.firstLeader().isPresent()
+                ? spec.replicaOn(spec.firstLeader().getAsInt())
+                : Optional.empty();
+        ReplicaRules.Step created =
+                ReplicaRules.create(self, spec.members(), firstLeader, LocalReplica.minInsyncReplicas(spec));
+        PartitionProperties name = new PartitionProperties(spec.topic(), spec.partition());
+        LogDirectories.FirstState first = new LogDirectories.FirstState(
+                StoredReplicaCodec.encode(self.incarnation(), created.state().stored()), RecoveryPoint.NOTHING);
+        if (!config.features().filesOnFirstWrite().getAsBoolean()) {
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        try {
+                            directories.prepare(id, name, self.incarnation(), first);
+                        } catch (IOException e) {
+                            throw new CompletionException(e);
+                        }
+                        return runNew(spec, created);
+                    },
+                    making);
+        }
+        try {
+            return directories
+                    .register(id, name, self.incarnation(), first, environment.blocking())
+                    .thenApplyAsync(stored -> runNew(spec, created), environment.blocking());
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Runs a replica whose first state is durable. */
+    private PartitionReplica runNew(PartitionSpec spec, ReplicaRules.Step created) {
         UUID id = spec.partitionId();
         LocalReplica replica = newReplica(id);
         try {
-            Optional<ReplicaId> firstLeader = spec.firstLeader().isPresent()
-                    ? spec.replicaOn(spec.firstLeader().getAsInt())
-                    : Optional.empty();
-            ReplicaRules.Step created =
-                    ReplicaRules.create(self, spec.members(), firstLeader, LocalReplica.minInsyncReplicas(spec));
-            directories.prepare(
-                    id,
-                    new PartitionProperties(spec.topic(), spec.partition()),
-                    self.incarnation(),
-                    new LogDirectories.FirstState(
-                            StoredReplicaCodec.encode(
-                                    self.incarnation(), created.state().stored()),
-                            RecoveryPoint.NOTHING));
-            ReplicaLog.Opened opened = openLog(id, self.incarnation(), replica);
+            ReplicaLog.Opened opened = openLog(id, created.state().self().incarnation(), replica);
             if (opened.log().endOffset() > 0) {
                 throw new IOException("a new replica finds records of another one");
             }

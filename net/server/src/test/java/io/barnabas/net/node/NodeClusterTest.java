@@ -99,7 +99,10 @@ class NodeClusterTest {
                         .all()
                         .get();
                 produce(producer, new ArrayList<>());
-                assertThat(replicaDirectories(nodes)).isEqualTo(3 * PARTITIONS);
+                // The slowest replica of a partition creates its files after the acknowledgement.
+                await().atMost(TIMEOUT)
+                        .untilAsserted(
+                                () -> assertThat(replicaDirectories(nodes)).isEqualTo(3 * PARTITIONS));
                 admin.deleteTopics(List.of(TOPIC)).all().get();
                 await().atMost(TIMEOUT)
                         .untilAsserted(

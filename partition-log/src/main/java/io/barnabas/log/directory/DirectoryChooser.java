@@ -1,0 +1,72 @@
+package io.barnabas.log.directory;
+
+import io.barnabas.log.rules.DirectoryChoice;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** Chooses the log directories of new replicas. Those that are being created count already. */
+final class DirectoryChooser {
+
+    /** Free space only decides between directories with equally many replicas, and takes several system calls to read. */
+    private static final long SPACE_VALID_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ReplicaPlaces places;
+    private final Map<UUID, LogDirectory> preferred = new ConcurrentHashMap<>();
+    private final Map<LogDirectory, Integer> reserved = new ConcurrentHashMap<>();
+    private final Map<LogDirectory, Space> space = new ConcurrentHashMap<>();
+
+    private record Space(long usableBytes, long readAtNs) {}
+
+    DirectoryChooser(ReplicaPlaces places) {
+        this.places = places;
+    }
+
+    /** Sets the log directory in which a replica is created the next time. */
+    void prefer(UUID partitionId, LogDirectory target) {
+        preferred.put(partitionId, target);
+    }
+
+    /** Chooses a log directory, in which the replica counts until {@link #release}. */
+    synchronized LogDirectory reserve(UUID partitionId, List<LogDirectory> online) throws IOException {
+        LogDirectory wanted = preferred.remove(partitionId);
+        LogDirectory chosen = wanted != null && wanted.isOnline() ? wanted : choose(online);
+        reserved.merge(chosen, 1, Integer::sum);
+        return chosen;
+    }
+
+    /** Ends a reservation: the replica's place is recorded, or its creation has failed. */
+    void release(LogDirectory chosen) {
+        reserved.merge(chosen, -1, Integer::sum);
+    }
+
+    private LogDirectory choose(List<LogDirectory> online) throws IOException {
+        if (online.size() == 1) {
+            return online.getFirst();
+        }
+        List<DirectoryChoice.Candidate> candidates = online.stream()
+                .map(directory -> new DirectoryChoice.Candidate(
+                        directory.id(),
+                        reserved.getOrDefault(directory, 0) + places.count(directory.id()),
+                        usableBytes(directory)))
+                .toList();
+        return DirectoryChoice.choose(candidates)
+                .flatMap(id -> online.stream()
+                        .filter(directory -> directory.id().equals(id))
+                        .findFirst())
+                .orElseThrow(() -> new IOException("no log directory is online"));
+    }
+
+    private long usableBytes(LogDirectory directory) {
+        long nowNs = System.nanoTime();
+        Space known = space.get(directory);
+        if (known == null || nowNs - known.readAtNs() > SPACE_VALID_NS) {
+            known = new Space(directory.usableBytes(), nowNs);
+            space.put(directory, known);
+        }
+        return known.usableBytes();
+    }
+}
