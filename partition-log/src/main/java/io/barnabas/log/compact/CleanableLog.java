@@ -17,6 +17,11 @@ public interface CleanableLog {
     /** The log's name in messages. */
     String name();
 
+    /** Whether the log is still in use; one that was closed while it waited for the cleaner is skipped. */
+    default boolean isOpen() {
+        return true;
+    }
+
     /** The log's segments. */
     Compactable segments();
 

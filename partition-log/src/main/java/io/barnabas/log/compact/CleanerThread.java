@@ -7,8 +7,11 @@ import io.barnabas.log.segment.CorruptLogException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -38,7 +41,7 @@ public final class CleanerThread implements AutoCloseable {
 
     /**
      * @param unpacking memory for decompressing batches
-     * @param logs the node's logs, asked for before each cleaning; logs whose topics are not compacted may be among them
+     * @param logs the logs that may be due, asked for before each pass; logs whose topics are not compacted may be among them
      * @param clockMs the time of day
      */
     public CleanerThread(
@@ -73,7 +76,7 @@ public final class CleanerThread implements AutoCloseable {
         while (!isStopped()) {
             boolean worked = false;
             try {
-                worked = cleanDirtiest();
+                worked = cleanDue();
             } catch (RuntimeException e) {
                 LOG.warn("looking for logs to clean failed and is tried again", e);
             }
@@ -91,30 +94,37 @@ public final class CleanerThread implements AutoCloseable {
         }
     }
 
-    private record Choice(CleanableLog log, CleanPlan plan) {}
+    private record Due(CleanableLog log, double dirtyRatio) {}
 
-    private boolean cleanDirtiest() {
+    /** Cleans each log that is due now once; returns whether there were any. */
+    private boolean cleanDue() {
         long now = clockMs.getAsLong();
         restUntilMs.values().removeIf(until -> until <= now);
-        Choice dirtiest = null;
+        List<Due> due = new ArrayList<>();
         for (CleanableLog log : logs.get()) {
-            if (!log.config().compaction().enabled() || restUntilMs.containsKey(log.name())) {
-                continue;
-            }
-            CleanPlan plan = LogCleaner.plan(log, now);
-            if (!plan.due() && LogCleaner.planAfterSnapshot(log, now).due()) {
-                log.requestSnapshot();
-            }
-            if (plan.due()
-                    && (dirtiest == null || plan.dirtyRatio() > dirtiest.plan().dirtyRatio())) {
-                dirtiest = new Choice(log, plan);
-            }
+            duePlan(log, now).ifPresent(plan -> due.add(new Due(log, plan.dirtyRatio())));
         }
-        if (dirtiest == null) {
-            return false;
+        due.sort(Comparator.comparingDouble(Due::dirtyRatio).reversed());
+        for (Due next : due) {
+            if (isStopped()) {
+                break;
+            }
+            // The log and its settings may have changed while others were cleaned.
+            long begunMs = clockMs.getAsLong();
+            duePlan(next.log(), begunMs).ifPresent(plan -> clean(next.log(), plan, begunMs));
         }
-        clean(dirtiest.log(), dirtiest.plan(), now);
-        return true;
+        return !due.isEmpty();
+    }
+
+    private Optional<CleanPlan> duePlan(CleanableLog log, long nowMs) {
+        if (!log.isOpen() || !log.config().compaction().enabled() || restUntilMs.containsKey(log.name())) {
+            return Optional.empty();
+        }
+        CleanPlan plan = LogCleaner.plan(log, nowMs);
+        if (!plan.due() && LogCleaner.planAfterSnapshot(log, nowMs).due()) {
+            log.requestSnapshot();
+        }
+        return Optional.of(plan).filter(CleanPlan::due);
     }
 
     private void clean(CleanableLog log, CleanPlan plan, long nowMs) {

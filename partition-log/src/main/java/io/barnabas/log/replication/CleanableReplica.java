@@ -18,6 +18,11 @@ record CleanableReplica(LocalReplica replica, ReplicaLog log) implements Cleanab
     }
 
     @Override
+    public boolean isOpen() {
+        return log.equals(replica.servedLog());
+    }
+
+    @Override
     public SegmentLog segments() {
         return log.segments();
     }

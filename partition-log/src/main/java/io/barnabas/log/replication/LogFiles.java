@@ -244,7 +244,9 @@ final class LogFiles {
         IOException loss = RepairMark.isDue(failure) ? failure : null;
         if (loss == null) {
             try {
-                sync();
+                // Without the journal, only the recovery point tells these files from ones that were never written.
+                recoveryPoint.reached(segments.newestBase(), startOffset.offset(), sync());
+                recoveryPoint.keepUp();
             } catch (IOException e) {
                 loss = e;
             }
@@ -266,6 +268,14 @@ final class LogFiles {
             keep(last.get());
         }
         segments.closeCleanly();
+        recoveryPoint.keepUp();
+    }
+
+    /** Makes all batches durable in the segments and writes the recovery point; does nothing when that covers them already. */
+    void syncToEnd() throws IOException {
+        if (segments.logEndOffset() > recoveryPoint.endOffset()) {
+            synced(sync());
+        }
         recoveryPoint.keepUp();
     }
 

@@ -1,9 +1,10 @@
 package io.barnabas.log.replication;
 
-/** Passes a log's notifications on to the replica's driver. */
-record LogOwner(LocalReplica replica) implements ReplicaLog.Owner {
+/** Passes a log's notifications on to the replica's driver, and lists the replica for the periodic work. */
+record LogOwner(LocalReplica replica, ChangedReplicas.Flag written) implements ReplicaLog.Owner {
     @Override
     public void flushed(long startOffset, long endOffset, int truncations) {
+        written.set();
         replica.inLine(running -> running.flushed(startOffset, endOffset, truncations));
     }
 

@@ -274,8 +274,9 @@ final class LogWriter implements DiskLog {
      * Writes all that has gathered and closes the files.
      *
      * @param last returns the producers at the log's end; empty when the newest snapshot has them
+     * @param syncOnly whether to write neither that snapshot nor the file of a clean shutdown
      */
-    void close(Supplier<Optional<ProducerSnapshot>> last) throws IOException {
+    void close(Supplier<Optional<ProducerSnapshot>> last, boolean syncOnly) throws IOException {
         changing.lock();
         try {
             if (closed) {
@@ -285,7 +286,11 @@ final class LogWriter implements DiskLog {
             try {
                 if (failure == null) {
                     files.perform(rest);
-                    files.closeCleanly(last.get());
+                    if (syncOnly) {
+                        files.syncToEnd();
+                    } else {
+                        files.closeCleanly(last.get());
+                    }
                 } else {
                     giveUp(rest);
                 }

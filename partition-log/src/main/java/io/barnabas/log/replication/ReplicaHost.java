@@ -16,8 +16,10 @@ import io.barnabas.log.directory.ReplicaMoves;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.ReplicationThrottle;
+import io.barnabas.log.tier.RemoteLog;
 import io.barnabas.log.tier.TieredStorage;
 import io.barnabas.log.upkeep.ReplicaChores;
+import io.barnabas.log.upkeep.Worklists;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -29,11 +31,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -50,7 +50,6 @@ public final class ReplicaHost implements PartitionHost {
     private static final int BLOCKING_THREADS = 16;
     private static final int COPY_THREADS = 2;
     private static final long RESIGN_TIMEOUT_MS = 3_000;
-    private static final long CLOSE_TIMEOUT_MS = 5_000;
 
     private final PartitionHostConfig config;
     private final LogDirectories directories;
@@ -70,6 +69,10 @@ public final class ReplicaHost implements PartitionHost {
     private final Map<UUID, CompletableFuture<Void>> turns = new ConcurrentHashMap<>();
 
     private final List<Consumer<PartitionReplica>> electedListeners = new CopyOnWriteArrayList<>();
+    /** The replicas that were opened, written, configured or elected. */
+    private final ChangedReplicas forUpkeep = new ChangedReplicas();
+
+    private final Worklists<LocalReplica> worklists = new Worklists<>(replicas, forUpkeep::take, System::nanoTime);
     private final ReplicaOpener opener;
     private final ReplicaMoves moves;
     private final ReplicaChores chores;
@@ -106,19 +109,17 @@ public final class ReplicaHost implements PartitionHost {
                 new ChangedReplicas(),
                 new TieredStorage(
                         () -> dynamic.remote(),
-                        () -> replicas.values().stream()
-                                .map(LocalReplica::remote)
-                                .toList(),
+                        this::remoteWorklist,
                         directories::status,
                         () -> dynamic.cleaner(),
                         unpacking,
                         config.retentionCheckMs()),
                 metrics);
-        this.opener = new ReplicaOpener(config, () -> dynamic, environment, replicas, specs);
+        this.opener = new ReplicaOpener(config, () -> dynamic, environment, replicas, specs, forUpkeep);
         this.survey = new ReplicaSurvey(environment);
         this.moves = new ReplicaMoves(directories, config.files(), () -> dynamic.moveBytesPerSecond(), new ForMoves());
         this.chores = new ReplicaChores(
-                replicas::values,
+                worklists,
                 new ReplicaChores.Pace(
                         config.flushMode(),
                         () -> dynamic.flushIntervalMs(),
@@ -127,6 +128,11 @@ public final class ReplicaHost implements PartitionHost {
                         config.scrub(),
                         config.indexConfig().rebuildBytesPerSecond()),
                 unpacking);
+    }
+
+    private Supplier<List<RemoteLog>> remoteWorklist() {
+        Supplier<List<LocalReplica>> worklist = worklists.newList();
+        return () -> worklist.get().stream().map(LocalReplica::remote).toList();
     }
 
     /**
@@ -211,6 +217,7 @@ public final class ReplicaHost implements PartitionHost {
         try {
             if (present != null && livesHere(self, id)) {
                 present.configure(spec);
+                forUpkeep.flag(id).set();
                 return CompletableFuture.completedFuture(present);
             }
         } catch (IOException e) {
@@ -299,6 +306,7 @@ public final class ReplicaHost implements PartitionHost {
     }
 
     private void elected(PartitionReplica replica) {
+        forUpkeep.flag(replica.partitionId()).set();
         electedListeners.forEach(listener -> listener.accept(replica));
     }
 
@@ -450,15 +458,7 @@ public final class ReplicaHost implements PartitionHost {
         chores.close();
         moves.close();
         neighbours.close();
-        CompletableFuture<?> stopped = CompletableFuture.allOf(
-                replicas.values().stream().map(LocalReplica::stop).toArray(CompletableFuture[]::new));
-        try {
-            stopped.get(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("not all replicas closed within {} ms", CLOSE_TIMEOUT_MS);
-        }
+        ReplicaShutdown.run(replicas.values());
         disks.close();
         making.shutdown();
         copier.shutdown();

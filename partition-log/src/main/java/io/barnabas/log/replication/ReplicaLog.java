@@ -45,6 +45,7 @@ final class ReplicaLog implements Closeable {
     private volatile ProducerLedger producers;
     private volatile long endOffset;
     private volatile long wantedStart;
+    private volatile boolean omitsShutdownFiles;
     private long bytesSinceSnapshot;
 
     /**
@@ -176,7 +177,7 @@ final class ReplicaLog implements Closeable {
                 throw new LostDataException("its segments end at offset " + segments.logEndOffset()
                         + " but offsets below " + snapshot.offset() + " were durable");
             }
-            if (segments.logEndOffset() > segments.logStartOffset()) {
+            if (segments.logEndOffset() > Math.max(segments.logStartOffset(), known.endOffset())) {
                 // A killed process may have left records in the page cache only.
                 segments.flush();
             }
@@ -340,12 +341,17 @@ final class ReplicaLog implements Closeable {
         return writer.exclusively(change);
     }
 
+    /** Lets {@link #close} only make the log durable. The next start then checks the batches behind the last snapshot. */
+    void omitShutdownFiles() {
+        omitsShutdownFiles = true;
+    }
+
     /**
      * Writes all that has gathered and closes the log; nothing may be appended any more. The next start needs no recovery.
      */
     @Override
     public void close() throws IOException {
-        writer.close(() -> bytesSinceSnapshot > 0 ? Optional.of(snapshot()) : Optional.empty());
+        writer.close(() -> bytesSinceSnapshot > 0 ? Optional.of(snapshot()) : Optional.empty(), omitsShutdownFiles);
     }
 
     private final class InMemory implements LogFiles.Progress {

@@ -36,23 +36,27 @@ final class ReplicaOpener {
     private final LogDirectories directories;
     private final Map<UUID, LocalReplica> replicas;
     private final Map<UUID, PartitionSpec> specs;
+    private final ChangedReplicas forUpkeep;
 
     /**
      * @param replicas the replicas of the node, by partition
      * @param specs the partitions as the metadata has last described them
+     * @param forUpkeep collects the replicas that were opened or written
      */
     ReplicaOpener(
             PartitionHostConfig config,
             Supplier<DynamicHostConfig> dynamic,
             ReplicaEnvironment environment,
             Map<UUID, LocalReplica> replicas,
-            Map<UUID, PartitionSpec> specs) {
+            Map<UUID, PartitionSpec> specs,
+            ChangedReplicas forUpkeep) {
         this.config = config;
         this.dynamic = dynamic;
         this.environment = environment;
         this.directories = environment.directories();
         this.replicas = replicas;
         this.specs = specs;
+        this.forUpkeep = forUpkeep;
     }
 
     /** Adds a replica that does not run, and says why. */
@@ -120,7 +124,7 @@ final class ReplicaOpener {
                         environment.metrics()),
                 SegmentLogConfig.of(replica.config(), environment.unpacking()),
                 environment.disks().replayOf(id),
-                new LogOwner(replica));
+                new LogOwner(replica, forUpkeep.flag(id)));
     }
 
     /**
@@ -139,6 +143,7 @@ final class ReplicaOpener {
     private void run(LocalReplica replica, ReplicaDriver driver) {
         replica.begin(driver);
         replicas.put(replica.partitionId(), replica);
+        forUpkeep.flag(replica.partitionId()).set();
         replica.inLine(ReplicaDriver::begin);
     }
 
@@ -182,6 +187,7 @@ final class ReplicaOpener {
     private PartitionReplica runNew(PartitionSpec spec, ReplicaRules.Step created) {
         UUID id = spec.partitionId();
         LocalReplica replica = newReplica(id);
+        replica.scrub().neverRan();
         try {
             ReplicaLog.Opened opened = openLog(id, created.state().self().incarnation(), replica);
             if (opened.log().endOffset() > 0) {

@@ -143,6 +143,19 @@ final class Archiver {
         }
     }
 
+    /** Whether records wait for their upload, or a step is under way or has to be repeated. */
+    boolean isBusy() {
+        return isScheduled.get()
+                || failure.isPresent()
+                || refusal.isPresent()
+                || needsRepair()
+                || checks.hasQueued()
+                || writer.written()
+                        .map(manifest -> local.config().tiering().uploads()
+                                && manifest.endOffset() < local.offsets().logEndOffset())
+                        .orElse(true);
+    }
+
     private boolean isLeader() {
         Leadership now = local.leadership();
         return now.local() && now.epoch() == epoch;

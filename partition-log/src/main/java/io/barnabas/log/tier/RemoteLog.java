@@ -382,6 +382,12 @@ public final class RemoteLog {
         }
     }
 
+    /** Whether this replica leads and has work that the next ticks continue. */
+    boolean isBusy() {
+        Term present = term;
+        return present != null && present.archiver().isBusy();
+    }
+
     private boolean isPollDue(RemoteStorageConfig config) {
         long pauseMs = local.offsets().highWatermark() == polledOffset ? pollPauseMs : 0;
         return node.nowMs() - polledMs >= Math.max(pauseMs, config.uploadIntervalMs());

@@ -12,8 +12,10 @@ import io.barnabas.log.tier.rules.TieredRetention;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -51,21 +53,24 @@ public final class TieredStorage implements AutoCloseable {
     private final CleanerThread cleaner;
     private volatile List<LogDirectoryStatus> disks = List.of();
     private boolean isCleaning;
+    /** The logs that need the next tick even if they do not change. */
+    private Set<RemoteLog> busy = new HashSet<>();
 
     /**
      * @param config empty while the cluster has no {@code storage.url}
-     * @param logs those of all replicas, asked for each time
+     * @param worklists returns a new worklist, which supplies the logs that have changed, and now and then all
      * @param retentionCheckMs {@code log.retention.check.interval.ms}
      */
     public TieredStorage(
             Supplier<Optional<RemoteStorageConfig>> config,
-            Supplier<List<RemoteLog>> logs,
+            Supplier<Supplier<List<RemoteLog>>> worklists,
             Supplier<List<LogDirectoryStatus>> directories,
             Supplier<CleanerConfig> cleaning,
             DecompressionBudget unpacking,
             long retentionCheckMs) {
         this.config = config;
-        this.logs = logs;
+        this.logs = worklists.get();
+        Supplier<List<RemoteLog>> toClean = worklists.get();
         this.directories = directories;
         this.unpacking = unpacking;
         this.retentionCheckMs = retentionCheckMs;
@@ -73,7 +78,7 @@ public final class TieredStorage implements AutoCloseable {
         this.cleaner = new CleanerThread(
                 cleaning,
                 unpacking,
-                () -> logs.get().stream()
+                () -> toClean.get().stream()
                         .flatMap(log -> log.cleanable().stream())
                         .toList(),
                 this::nowMs);
@@ -109,12 +114,18 @@ public final class TieredStorage implements AutoCloseable {
             cleaner.start();
         }
         disks = directories.get();
-        for (RemoteLog log : logs.get()) {
+        Set<RemoteLog> due = busy;
+        due.addAll(logs.get());
+        busy = new HashSet<>();
+        for (RemoteLog log : due) {
             try {
                 log.tick(present);
             } catch (IOException | RuntimeException e) {
                 // The replica has stopped, or was trimmed, in the middle of the tick.
                 LOG.debug("{}: tiering is tried again", log, e);
+            }
+            if (log.isBusy()) {
+                busy.add(log);
             }
         }
     }

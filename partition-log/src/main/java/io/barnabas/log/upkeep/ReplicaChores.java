@@ -11,12 +11,12 @@ import io.barnabas.log.compact.CleanerThread;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.RetentionRule;
 import io.barnabas.log.segment.SegmentLog;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -35,7 +35,7 @@ public final class ReplicaChores implements AutoCloseable {
      */
     private static final long RECOVERY_POINT_MS = 5_000;
 
-    private final Supplier<? extends Collection<? extends KeptReplica>> replicas;
+    private final Worklists<? extends KeptReplica> worklists;
     private final Pace pace;
     private final CleanerThread cleaner;
     private final IndexRebuild indexRebuild;
@@ -61,14 +61,15 @@ public final class ReplicaChores implements AutoCloseable {
             ScrubConfig scrub,
             long indexBytesPerSecond) {}
 
-    /** @param replicas the replicas of the node, asked for each time */
-    public ReplicaChores(
-            Supplier<? extends Collection<? extends KeptReplica>> replicas, Pace pace, DecompressionBudget unpacking) {
-        this.replicas = replicas;
+    /** @param worklists supply the replicas for each kind of work */
+    public ReplicaChores(Worklists<? extends KeptReplica> worklists, Pace pace, DecompressionBudget unpacking) {
+        this.worklists = worklists;
         this.pace = pace;
-        this.cleaner = new CleanerThread(pace.cleaner(), unpacking, this::cleanable, System::currentTimeMillis);
-        this.indexRebuild = new IndexRebuild(replicas, pace.indexBytesPerSecond());
-        this.scrubber = new Scrubber(replicas, pace.scrub());
+        Supplier<? extends List<? extends KeptReplica>> toClean = worklists.newList();
+        this.cleaner =
+                new CleanerThread(pace.cleaner(), unpacking, () -> cleanable(toClean.get()), System::currentTimeMillis);
+        this.indexRebuild = new IndexRebuild(worklists.newList(), pace.indexBytesPerSecond());
+        this.scrubber = new Scrubber(worklists.newList(), pace.scrub());
     }
 
     /** Starts the work. */
@@ -77,25 +78,30 @@ public final class ReplicaChores implements AutoCloseable {
         indexRebuild.start();
         scrubber.start();
         if (pace.flushMode() == FlushMode.ASYNC) {
-            flushWhenDue(0);
+            flushWhenDue(worklists.newList(), 0);
         }
-        every(RECOVERY_POINT_MS, () -> replicas.get().forEach(KeptReplica::noteRecoveryPoint));
-        every(pace.retentionCheckMs(), () -> replicas.get().forEach(this::retain));
+        every(RECOVERY_POINT_MS, KeptReplica::noteRecoveryPoint);
+        every(pace.retentionCheckMs(), this::retain);
     }
 
-    /** Syncs all logs once the interval has passed, which is read again each second: it may have been shortened. */
-    private void flushWhenDue(long waitedMs) {
+    /** Syncs the written logs once the interval has passed, which is read again each second: it may have been shortened. */
+    private void flushWhenDue(Supplier<? extends List<? extends KeptReplica>> written, long waitedMs) {
         long intervalMs = pace.flushIntervalMs().getAsLong();
         if (waitedMs >= intervalMs) {
-            replicas.get().forEach(KeptReplica::sync);
+            for (KeptReplica replica : written.get()) {
+                replica.sync();
+                // A sync is no change that would bring the replica to the other worklists.
+                replica.noteRecoveryPoint();
+            }
         }
         long sinceMs = waitedMs >= intervalMs ? 0 : waitedMs;
         long pauseMs = Math.min(intervalMs - sinceMs, 1_000);
-        timer.schedule(() -> flushWhenDue(sinceMs + pauseMs), pauseMs, TimeUnit.MILLISECONDS);
+        timer.schedule(() -> flushWhenDue(written, sinceMs + pauseMs), pauseMs, TimeUnit.MILLISECONDS);
     }
 
-    private void every(long ms, Runnable chore) {
-        timer.scheduleWithFixedDelay(chore, ms, ms, TimeUnit.MILLISECONDS);
+    private void every(long ms, Consumer<KeptReplica> chore) {
+        Supplier<? extends List<? extends KeptReplica>> replicas = worklists.newList();
+        timer.scheduleWithFixedDelay(() -> replicas.get().forEach(chore), ms, ms, TimeUnit.MILLISECONDS);
     }
 
     /** The work of the log cleaner on this node. */
@@ -103,8 +109,9 @@ public final class ReplicaChores implements AutoCloseable {
         return cleaner.status();
     }
 
-    private List<CleanableLog> cleanable() {
-        return replicas.get().stream()
+    private static List<CleanableLog> cleanable(List<? extends KeptReplica> replicas) {
+        return replicas.stream()
+                .filter(replica -> replica.config().compaction().enabled())
                 .map(KeptReplica::cleanable)
                 .flatMap(Optional::stream)
                 .toList();

@@ -34,6 +34,11 @@ public final class ReplicaScrub {
         this.clockMs = clockMs;
     }
 
+    /** Notes that the replica was just created, so that no file can say when it was last checked. */
+    public void neverRan() {
+        scrubbedAtMs = 0;
+    }
+
     /** Whether there is any data to check. */
     boolean hasRecords() {
         return replica.segments().filter(open -> open.sizeInBytes() > 0).isPresent();
