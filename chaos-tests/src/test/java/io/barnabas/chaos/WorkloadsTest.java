@@ -75,6 +75,8 @@ class WorkloadsTest {
             transfers   | 300 | EndTransaction Poll PollCommitted Send | a transaction is read whole or not at all
             copies      | 900 | Commit Committed EndTransaction Poll PollCommitted Send | what transactions consume counts once
             topics      | 15  | CreateTopic DeleteTopic Describe SetConfig | metadata is as it was last changed
+            keyed       | 1000 | ListOffsets Poll Send | nothing acknowledged by all is lost
+            sparse      | 4   | ListOffsets Poll Send | nothing acknowledged by all is lost
             """)
     void aWorkloadKeepsEveryPromiseWithoutFaults(String name, int acknowledgements, String calls, String tried)
             throws Exception {

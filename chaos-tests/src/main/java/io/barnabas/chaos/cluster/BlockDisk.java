@@ -1,5 +1,9 @@
 package io.barnabas.chaos.cluster;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -22,6 +26,10 @@ final class BlockDisk extends NodeDisk {
     private static final long RELEASE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private static final int PAGE = 4096;
+    private static final int PAGES_WRITTEN_BACK = 3;
+    private static final int LAST_PAGES = 4;
 
     private final Path memory;
 
@@ -79,12 +87,32 @@ final class BlockDisk extends NodeDisk {
 
     /** Discards the data that was not synced. Nothing can be read or written until {@link #reconnect}. */
     void cutPower() {
-        FileSystemShutdown.of(directory(), FileSystemShutdown.Unsynced.IS_LOST);
+        FileSystemCalls.shutDown(directory(), FileSystemCalls.Metadata.IS_LOST);
+    }
+
+    /**
+     * As {@link #cutPower}, but the kernel has just written a few random pages of each file and committed the metadata. So
+     * unsynced appends leave holes, and unsynced overwrites are torn. No process may be changing the files.
+     */
+    void cutPowerDuringWriteback(SplittableRandom random) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory())) {
+            for (Path file : paths.filter(Files::isRegularFile).sorted().toList()) {
+                long pages = Math.ceilDiv(Files.size(file), PAGE);
+                for (int i = 0; i < PAGES_WRITTEN_BACK && pages > 0; i++) {
+                    // Unsynced appends are at the end of a file, and overwrites anywhere.
+                    long page = pages - 1 - random.nextLong(i == 0 ? pages : Math.min(pages, LAST_PAGES));
+                    if (random.nextBoolean()) {
+                        FileSystemCalls.writeBack(file, page * PAGE, PAGE);
+                    }
+                }
+            }
+        }
+        FileSystemCalls.shutDown(directory(), FileSystemCalls.Metadata.IS_KEPT);
     }
 
     /** Makes every read and write fail until {@link #reconnect}. */
     void breakDown() {
-        FileSystemShutdown.of(directory(), FileSystemShutdown.Unsynced.IS_KEPT);
+        FileSystemCalls.shutDown(directory(), FileSystemCalls.Metadata.IS_KEPT);
     }
 
     /** Mounts the disk again, with the data that reached the device. No file of it may be open. May be retried. */

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
@@ -155,10 +155,41 @@ public final class ChaosNode {
         disk.ifPresent(NodeDisk::free);
     }
 
-    /** Kills the node and discards the data that it has not synced. Needs a block disk. */
-    public void losePower() {
+    /**
+     * Kills the node and discards all or most of the data that it has not synced. Needs a block disk.
+     *
+     * @param draw the seed that selects the pages which survive
+     */
+    public void losePower(int draw) {
         kill();
-        blockDisk().cutPower();
+        SplittableRandom random = random(draw);
+        if (random.nextInt(3) == 0) {
+            blockDisk().cutPower();
+            return;
+        }
+        try {
+            blockDisk().cutPowerDuringWriteback(random);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write back " + data(), e);
+        }
+    }
+
+    /**
+     * Restarts the node after {@link #losePower}, without some of the replicas' directories that it had never synced.
+     *
+     * @param draw the seed that selects them
+     */
+    public void regainPower(int draw) {
+        kill();
+        blockDisk().reconnect();
+        try {
+            for (String deleted : files(draw).deleteUnsyncedReplicas()) {
+                note(deleted);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot take files from " + data(), e);
+        }
+        start();
     }
 
     /** Makes every access to the node's disk fail. Needs a block disk. */
@@ -192,26 +223,45 @@ public final class ChaosNode {
     /**
      * Kills the node and deletes a random file or directory of its data. The path is appended to the node's log.
      *
-     * @param draw the seed of the choice; each top-level entry is equally likely, however many files it has
+     * @param draw the seed of the choice
      */
     public void loseFiles(int draw) {
         kill();
         try {
-            Random random = new Random(draw);
-            Path part = any(random, Files.list(data()));
-            Path lost = any(random, Files.walk(part));
-            Files.writeString(log(), "chaos run: " + lost + " vanishes\n", StandardOpenOption.APPEND);
-            FileTree.delete(lost);
+            note(files(draw).deleteAny());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot take files from " + data(), e);
         }
     }
 
-    private static Path any(Random random, Stream<Path> paths) {
-        try (paths) {
-            List<Path> all = paths.sorted().toList();
-            return all.get(random.nextInt(all.size()));
+    /**
+     * Kills the node and deletes or damages its journal. The damage is appended to the node's log.
+     *
+     * @param draw the seed of the choice
+     * @return false when the node used no journal, so that it was only killed
+     */
+    public boolean loseJournal(int draw) {
+        kill();
+        try {
+            Optional<String> damage = files(draw).damageJournal();
+            note(damage.orElse("no journal is in use"));
+            return damage.isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot damage the journal in " + data(), e);
         }
+    }
+
+    private NodeFiles files(int draw) {
+        return new NodeFiles(data(), random(draw));
+    }
+
+    /** Returns other random numbers for each node, since a fault may hit several. */
+    private SplittableRandom random(int draw) {
+        return new SplittableRandom(((long) id << Integer.SIZE) + draw);
+    }
+
+    private void note(String damage) throws IOException {
+        Files.writeString(log(), "chaos run: " + damage + "\n", StandardOpenOption.APPEND);
     }
 
     /** Deletes all data of a stopped node, but not the data directory, which may be a mount point. */

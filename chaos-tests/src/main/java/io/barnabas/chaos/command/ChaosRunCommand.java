@@ -62,7 +62,8 @@ public final class ChaosRunCommand implements ChaosSubcommand {
             converter = ScenarioChoice.Converter.class,
             description = {
                 "Scenarios that share the duration, or all but rolling-replacement, replace-disks, lose-files, upgrade,"
-                        + " bucket and kill-to-the-last (default: ${DEFAULT-VALUE}). 'barnabas chaos list' shows them."
+                        + " bucket and kill-to-the-last (default: ${DEFAULT-VALUE}). Scenarios that are named beside all get their time first."
+ + " 'barnabas chaos list' shows them."
             })
     private ScenarioChoice scenario;
 
@@ -126,6 +127,7 @@ public final class ChaosRunCommand implements ChaosSubcommand {
                 directory,
                 scenario.text(),
                 scenario.scenarios(),
+                scenario.named(),
                 duration,
                 number,
                 nodes,

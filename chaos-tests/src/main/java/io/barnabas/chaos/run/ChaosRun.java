@@ -1,8 +1,9 @@
 package io.barnabas.chaos.run;
 
+import java.util.function.LongSupplier;
+import io.barnabas.chaos.rules.plan.Scenarios;
 import io.barnabas.chaos.bucket.S3Server;
 import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Examination;
 import io.barnabas.chaos.rules.check.Judgement;
@@ -58,11 +59,9 @@ public final class ChaosRun {
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_STEPS = 2_000_000;
     private static final Duration READING = Duration.ofSeconds(120);
-    private static final Duration STOPPING = Duration.ofSeconds(30);
-    private static final Duration RESTART = Duration.ofSeconds(60);
     private static final int DISK_MB = 512;
     /** Twice the amount that the workloads write in a minute. */
-    private static final int DISK_MB_PER_MINUTE = 16;
+    private static final int DISK_MB_PER_MINUTE = 40;
 
     /**
      * The options of a run.
@@ -71,6 +70,7 @@ public final class ChaosRun {
      * @param directory the directory for the journal and the nodes, which is created
      * @param name the name of the scenario or scenarios, for the journal
      * @param scenarios one or more
+     * @param preferred those of them that get a turn first, when the time does not suffice for all
      * @param duration the duration of the plan, including the pauses between faults
      * @param settings node settings in addition to those that the workloads need
      * @param namespaces whether to try to give each node its own network namespace
@@ -81,6 +81,7 @@ public final class ChaosRun {
             Path directory,
             String name,
             List<Scenario> scenarios,
+            List<Scenario> preferred,
             Duration duration,
             long seed,
             int nodes,
@@ -90,6 +91,7 @@ public final class ChaosRun {
 
         public Options {
             scenarios = List.copyOf(scenarios);
+            preferred = List.copyOf(preferred);
             settings = Map.copyOf(settings);
         }
     }
@@ -154,7 +156,7 @@ public final class ChaosRun {
                         ? Bucket.start(options.directory().resolve("bucket"), options.nodes() + 1, options.seed())
                         : null;
                 ChaosCluster cluster = ChaosCluster.start(clusterOptions(), tell)) {
-            plan = Schedule.of(options.scenarios(), powers(cluster), options.duration(), options.seed());
+            plan = Schedule.of(options.scenarios(), options.preferred(), powers(cluster), options.duration(), options.seed());
             tell.accept(options.nodes() + " nodes serve: " + cluster.description());
             plan.leftOut().forEach(scenario -> tell.accept("left out: " + scenario));
             LiveFigures figures = new LiveFigures(UNAVAILABLE_NS);
@@ -173,7 +175,7 @@ public final class ChaosRun {
     private ChaosCluster.Options clusterOptions() {
         boolean hasBucket = needs(Fault.Needs.BUCKET);
         boolean hasDisks =
-                options.namespaces() && (hasBucket || needs(Fault.Needs.DISKS) || needs(Fault.Needs.DEVICES));
+                options.namespaces() && (hasBucket || needs(Fault.Needs.DISKS) || needs(Fault.Needs.DEVICES) || needs(Fault.Needs.RELEASE));
         return new ChaosCluster.Options(
                 options.home(),
                 options.directory(),
@@ -247,7 +249,10 @@ public final class ChaosRun {
             throws InterruptedException {
         LoadContext context =
                 new LoadContext(recorder, cluster.bootstrap(), cluster::addresses, options.seed(), ease());
-        List<Workload> workloads = new ArrayList<>(Workloads.all(context));
+        // The disks of a run with a bucket are too small for many partitions.
+        boolean manyPartitions = bucket.isEmpty() && plan.scenarios().stream().anyMatch(Scenarios::testsStorage);
+        List<Workload> workloads =
+                new ArrayList<>(manyPartitions ? Workloads.all(context) : Workloads.withFewPartitions(context));
         workloads.add(new HealthPoller(context));
         BacklogLoad backlog = new BacklogLoad(context);
         bucket.ifPresent(_ -> workloads.add(backlog));
@@ -260,12 +265,16 @@ public final class ChaosRun {
             Commentary commentary = new Commentary(tell, troubles, System.nanoTime());
             Optional<BucketTrial> trial =
                     bucket.map(present -> new BucketTrial(cluster, present, admin, backlog, victims, commentary));
-            Nemesis nemesis = new Nemesis(cluster, recorder, victims, new Moves(cluster, victims), trial);
+            Moves moves = new Moves(cluster, victims);
+            Nemesis nemesis = new Nemesis(cluster, recorder, victims, moves, trial);
             workloads.forEach(Workload::start);
             recovered = new Campaign(plan, nemesis, victims, recorder, figures, commentary).run();
+            moves.lostJournals().ifPresent(judgements::add);
             if (cluster.hasEarlierRelease()) {
-                commentary.say("finishes the upgrade");
-                afterwards(() -> finishUpgrade(cluster, victims), commentary);
+                UpgradeFinish finish = new UpgradeFinish(cluster, victims, nemesis, commentary);
+                LongSupplier acknowledged =
+                        () -> workloads.stream().mapToLong(Workload::acknowledged).sum();
+                afterwards(() -> finish.run(acknowledged, Long.hashCode(options.seed())), commentary);
             }
             if (trial.isPresent()) {
                 afterwards(trial.get()::stopDamage, commentary);
@@ -289,31 +298,6 @@ public final class ChaosRun {
             }
         } finally {
             workloads.forEach(Workload::close);
-        }
-    }
-
-    /** Restarts all nodes with this release, whichever they ran last, and finishes the upgrade. */
-    private static void finishUpgrade(ChaosCluster cluster, Victims victims) throws InterruptedException {
-        for (int id : cluster.members()) {
-            ChaosNode node = cluster.node(id);
-            node.terminate();
-            node.awaitEnd(STOPPING);
-            cluster.start(node, false);
-            awaitWhole(victims);
-        }
-        cluster.command(STOPPING, "upgrade", "finish");
-        awaitWhole(victims);
-    }
-
-    private static void awaitWhole(Victims victims) throws InterruptedException {
-        long deadline = System.nanoTime() + RESTART.toNanos();
-        Optional<String> lacking = victims.lacking(Set.of());
-        while (lacking.isPresent()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("the upgrade does not go on: " + lacking.get());
-            }
-            TimeUnit.MILLISECONDS.sleep(200);
-            lacking = victims.lacking(Set.of());
         }
     }
 

@@ -1,5 +1,9 @@
 package io.barnabas.chaos.run;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.barnabas.chaos.rules.check.Findings;
+import io.barnabas.chaos.rules.check.Judgement;
+import io.barnabas.chaos.rules.check.Place;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.HostCommandException;
 import java.time.Duration;
@@ -31,6 +35,7 @@ final class Moves {
 
     private final ChaosCluster cluster;
     private final Victims victims;
+    private final Findings lostJournals = new Findings("a node notices that its journal is lost");
 
     Moves(ChaosCluster cluster, Victims victims) {
         this.cluster = cluster;
@@ -126,20 +131,52 @@ final class Moves {
      */
     Runnable loseFiles(int node, int draw) {
         cluster.node(node).loseFiles(draw);
+        return () -> startAndRepair(node);
+    }
+
+    /**
+     * Kills a node and deletes or damages its journal. The records are still in the page cache and on other nodes, so clients
+     * would not see it if the node ignored the loss. Therefore the node must report failed replicas, or refuse to run.
+     *
+     * @return an action like that of {@link #loseFiles}
+     */
+    Runnable loseJournal(int node, int draw) {
+        AtomicBoolean mustNotice = new AtomicBoolean(cluster.node(node).loseJournal(draw));
         return () -> {
-            cluster.node(node).start();
-            long deadline = System.nanoTime() + EVACUATION.toNanos();
-            ReplicaRepair repair = new ReplicaRepair(cluster.bootstrap());
-            while (!repair.isDone(node)) {
-                if (!cluster.node(node).isRunning()) {
-                    replaceDisk(node).run();
+            // A second attempt to heal may find the replicas repaired.
+            boolean isChecked = mustNotice.getAndSet(false);
+            boolean hasNoticed = startAndRepair(node);
+            if (isChecked) {
+                lostJournals.checked();
+                if (!hasNoticed) {
+                    lostJournals.broken("node " + node + " runs all replicas without its journal", Place.of("node " + node));
                 }
-                if (System.nanoTime() - deadline > 0) {
-                    throw new HostCommandException("node " + node + " has replicas that have failed");
-                }
-                LockSupport.parkNanos(REPAIR_NS);
             }
         };
+    }
+
+    /** Returns the result of the checks of {@link #loseJournal}; empty when no journal was lost. */
+    Optional<Judgement> lostJournals() {
+        return Optional.of(lostJournals.judgement()).filter(judgement -> judgement.checked() > 0);
+    }
+
+    /** Starts a node that has lost files, and returns whether it needed a repair or another disk. */
+    private boolean startAndRepair(int node) {
+        cluster.node(node).start();
+        long deadline = System.nanoTime() + EVACUATION.toNanos();
+        ReplicaRepair repair = new ReplicaRepair(cluster.bootstrap());
+        boolean isReplaced = false;
+        while (!repair.isDone(node)) {
+            if (!cluster.node(node).isRunning()) {
+                replaceDisk(node).run();
+                isReplaced = true;
+            }
+            if (System.nanoTime() - deadline > 0) {
+                throw new HostCommandException("node " + node + " has replicas that have failed");
+            }
+            LockSupport.parkNanos(REPAIR_NS);
+        }
+        return isReplaced || repair.hasFoundFailures();
     }
 
     private boolean isMissed(int node) {

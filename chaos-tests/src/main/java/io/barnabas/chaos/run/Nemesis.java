@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run;
 
+import java.util.function.Consumer;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.cluster.HostCommandException;
@@ -95,6 +96,7 @@ final class Nemesis {
             case Fault.Replace f -> true;
             case Fault.ReplaceDisk f -> true;
             case Fault.LoseFiles f -> true;
+            case Fault.LoseJournal f -> true;
             case Fault.ChangeRelease f -> true;
             case Fault.KillUploader f -> true;
             case Fault.FreezeUploader f -> true;
@@ -180,8 +182,11 @@ final class Nemesis {
                 });
             }
             case Fault.PowerLoss loss -> {
-                nodes.parallelStream().forEach(ChaosNode::losePower);
-                yield () -> nodes.parallelStream().forEach(ChaosNode::restore);
+                nodes.parallelStream().forEach(node -> node.losePower(loss.draw()));
+                // An earlier release has synced the directories of its replicas, even if they are empty.
+                Consumer<ChaosNode> restart =
+                        cluster.hasEarlierRelease() ? ChaosNode::restore : node -> node.regainPower(loss.draw());
+                yield () -> nodes.parallelStream().forEach(restart);
             }
             case Fault.DiskErrors errors -> {
                 nodes.forEach(ChaosNode::breakDisk);
@@ -194,6 +199,7 @@ final class Nemesis {
             case Fault.Replace replace -> moves.replace(first);
             case Fault.ReplaceDisk replace -> moves.replaceDisk(first);
             case Fault.LoseFiles lose -> moves.loseFiles(first, lose.draw());
+            case Fault.LoseJournal lose -> moves.loseJournal(first, lose.draw());
             case Fault.ChangeRelease change -> {
                 nodes.forEach(ChaosNode::terminate);
                 yield () -> nodes.forEach(node -> {

@@ -19,6 +19,7 @@ import org.apache.kafka.common.TopicPartitionReplica;
 final class ReplicaRepair {
 
     private final ClusterClient cluster;
+    private boolean hasFoundFailures;
 
     ReplicaRepair(String bootstrap) {
         this.cluster = new ClusterClient(bootstrap);
@@ -45,6 +46,7 @@ final class ReplicaRepair {
             if (failed.isEmpty()) {
                 return !conditions.isEmpty();
             }
+            hasFoundFailures = true;
             Map<TopicPartitionReplica, String> homes = new HashMap<>();
             cluster.logDirs(admin, id)
                     .forEach((directory, description) -> description.replicaInfos().keySet().stream()
@@ -56,5 +58,10 @@ final class ReplicaRepair {
             // The cluster is unavailable, or refuses the repair for now.
         }
         return false;
+    }
+
+    /** Returns whether any call of {@link #isDone} has found a failed replica. */
+    boolean hasFoundFailures() {
+        return hasFoundFailures;
     }
 }

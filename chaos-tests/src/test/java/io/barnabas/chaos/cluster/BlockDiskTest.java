@@ -1,5 +1,9 @@
 package io.barnabas.chaos.cluster;
 
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -24,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BlockDiskTest {
 
     private static final int MEGABYTES = 64;
+    private static final int PAGE = 4096;
     private static final byte[] CONTENT = new byte[100_000];
 
     @TempDir
@@ -73,6 +78,69 @@ class BlockDiskTest {
                 .as("what was not synced is gone")
                 .isTrue();
         assertThat(write("later", true)).hasBinaryContent(CONTENT);
+    }
+
+    /** Fills pages of a file, each with one write and one letter. */
+    private Path writePages(String name, int firstPage, String letters, boolean sync) throws IOException {
+        Path file = disk.directory().resolve(name);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            for (int i = 0; i < letters.length(); i++) {
+                byte[] page = new byte[PAGE];
+                Arrays.fill(page, (byte) letters.charAt(i));
+                channel.write(ByteBuffer.wrap(page), (long) (firstPage + i) * PAGE);
+            }
+            if (sync) {
+                channel.force(false);
+            }
+        }
+        return file;
+    }
+
+    /** Returns the letter of each page, and a dot for a hole. */
+    private static String pagesOf(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        StringBuilder letters = new StringBuilder();
+        for (int position = 0; position < bytes.length; position += PAGE) {
+            letters.append(bytes[position] == 0 ? '.' : (char) bytes[position]);
+        }
+        return letters.toString();
+    }
+
+    @Test
+    void aPowerCutUndoesOverwritesThatWereNotSynced() throws IOException {
+        Path file = writePages("journal", 0, "oooo", true);
+        writePages("journal", 0, "ss", true);
+        writePages("journal", 2, "uu", false);
+
+        disk.cutPower();
+        disk.reconnect();
+
+        assertThat(pagesOf(file)).isEqualTo("ssoo");
+    }
+
+    @Test
+    void aPowerCutDuringWritebackLeavesHolesAndTornOverwrites() throws IOException {
+        int files = 20;
+        for (int i = 0; i < files; i++) {
+            writePages("appended-" + i, 0, "s", true);
+            writePages("overwritten-" + i, 0, "sooo", true);
+        }
+        for (int i = 0; i < files; i++) {
+            writePages("appended-" + i, 1, "uuu", false);
+            writePages("overwritten-" + i, 1, "uuu", false);
+        }
+
+        disk.cutPowerDuringWriteback(new SplittableRandom(1));
+        disk.reconnect();
+
+        List<String> appended = new ArrayList<>();
+        List<String> overwritten = new ArrayList<>();
+        for (int i = 0; i < files; i++) {
+            appended.add(pagesOf(disk.directory().resolve("appended-" + i)));
+            overwritten.add(pagesOf(disk.directory().resolve("overwritten-" + i)));
+        }
+        assertThat(appended).allMatch(pages -> pages.matches("s[.u]*")).anyMatch(pages -> pages.contains(".u"));
+        assertThat(overwritten).allMatch(pages -> pages.matches("s[ou]{3}")).anyMatch(pages -> pages.contains("ou"));
     }
 
     @Test

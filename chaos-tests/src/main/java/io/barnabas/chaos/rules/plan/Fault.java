@@ -164,8 +164,12 @@ public sealed interface Fault {
         }
     }
 
-    /** Kills the victim and discards the data that it has not synced; healed by a restart. */
-    record PowerLoss(Victim victim) implements OfDevices {}
+    /**
+     * Kills the victim and discards all or most of the data that it has not synced; healed by a restart.
+     *
+     * @param draw a random number that selects what survives
+     */
+    record PowerLoss(Victim victim, int draw) implements OfDevices {}
 
     /** Makes every read and write on the victim's disk fail; healed by a restart with a working disk. */
     record DiskErrors(Victim victim) implements OfDevices {}
@@ -195,6 +199,13 @@ public sealed interface Fault {
      * @param draw a random number that selects the file or directory
      */
     record LoseFiles(Victim victim, int draw) implements Fault {}
+
+    /**
+     * Kills the victim and deletes or damages its journal; healed like {@link LoseFiles}.
+     *
+     * @param draw a random number that selects the damage
+     */
+    record LoseJournal(Victim victim, int draw) implements Fault {}
 
     /**
      * Stops the victim; healed by a restart with the selected release.

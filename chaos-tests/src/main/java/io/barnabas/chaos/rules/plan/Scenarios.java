@@ -21,6 +21,8 @@ public final class Scenarios {
     /** The turns of the scenario {@code bucket}, from 0, that are floods. */
     private static final Set<Integer> FLOOD_TURNS = Set.of(5, 16, 64, 512);
 
+    private static final Set<String> OF_STORAGE = Set.of("power-loss", "power-loss-all", "lose-files", "upgrade");
+
     private static final IntUnaryOperator ONE = nodes -> 1;
     private static final IntUnaryOperator MINORITY = nodes -> (nodes - 1) / 2;
     private static final IntUnaryOperator MAJORITY = nodes -> nodes / 2 + 1;
@@ -72,10 +74,10 @@ public final class Scenarios {
                     (random, powers, turn) -> new Fault.ReplaceDisk(new Victim.Node(turn % powers.nodes() + 1))),
             one(
                     "lose-files",
-                    "SIGKILL of a node, of whose data any file or folder vanishes before it starts again",
+                    "SIGKILL of a node, which loses its journal, or any file or folder of its data, before it starts again",
                     ONE,
                     SHORT,
-                    (random, powers, turn) -> new Fault.LoseFiles(anyone(random, powers), random.nextInt(DRAWS))),
+                    Scenarios::loseFiles),
             new Scenario(
                     "bucket",
                     "topics are tiered behind a faulty proxy; leaders die during uploads, the bucket goes away,"
@@ -90,7 +92,7 @@ public final class Scenarios {
             new Scenario(
                     "upgrade",
                     "nodes restart with this release or with an earlier one (--upgrade-from), which all began with;"
-                            + " in the end the upgrade is finished",
+                            + " in the end the upgrade is finished, and all nodes crash",
                     Needs.RELEASE,
                     1,
                     ONE,
@@ -198,13 +200,13 @@ public final class Scenarios {
                     "a node ends at once, and what it had not synced is gone",
                     ONE,
                     SOME,
-                    anyVictim(Fault.PowerLoss::new)),
+                    (random, powers, turn) -> new Fault.PowerLoss(anyone(random, powers), random.nextInt(DRAWS))),
             devices(
                     "power-loss-all",
                     "all nodes lose power at once",
                     ALL,
                     SHORT,
-                    (random, powers, turn) -> new Fault.PowerLoss(new Victim.Everyone())),
+                    (random, powers, turn) -> new Fault.PowerLoss(new Victim.Everyone(), random.nextInt(DRAWS))),
             devices(
                     "disk-errors",
                     "a node's disk answers everything with an error",
@@ -261,6 +263,11 @@ public final class Scenarios {
         return OTHERS;
     }
 
+    /** Returns whether the scenario with this name tests how a node recovers from its files. */
+    public static boolean testsStorage(String name) {
+        return OF_STORAGE.contains(name);
+    }
+
     /** Returns the scenario with this name. */
     public static Optional<Scenario> named(String name) {
         return ALL_OF_THEM.stream()
@@ -301,6 +308,12 @@ public final class Scenarios {
 
     private static Duration period(SplittableRandom random) {
         return Duration.ofMillis(random.nextBoolean() ? random.nextInt(100, 500) : random.nextInt(500, 3_000));
+    }
+
+    private static Fault loseFiles(SplittableRandom random, Powers powers, int turn) {
+        Victim victim = anyone(random, powers);
+        int draw = random.nextInt(DRAWS);
+        return turn % 3 == 0 ? new Fault.LoseJournal(victim, draw) : new Fault.LoseFiles(victim, draw);
     }
 
     /** Floods are rare and come late, because one takes half a minute, and all that it writes is read back. */

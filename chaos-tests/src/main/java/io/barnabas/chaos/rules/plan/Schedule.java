@@ -36,6 +36,15 @@ public final class Schedule {
      * @throws IllegalArgumentException when none of the scenarios is possible
      */
     public static Plan of(List<Scenario> requested, Powers powers, Duration duration, long seed) {
+        return of(requested, List.of(), powers, duration, seed);
+    }
+
+    /**
+     * Returns a plan in which some scenarios are the last to be left out.
+     *
+     * @param preferred a part of the requested scenarios
+     */
+    public static Plan of(List<Scenario> requested, List<Scenario> preferred, Powers powers, Duration duration, long seed) {
         Schedule schedule = new Schedule(seed, powers);
         List<String> leftOut = new ArrayList<>();
         List<Scenario> turns = new ArrayList<>();
@@ -52,7 +61,12 @@ public final class Schedule {
         int lengthMs = Math.toIntExact(duration.toMillis());
         int room = Math.max(1, (lengthMs - CALM_MS) / LEAST_SLICE_MS);
         while (turns.size() > room) {
-            leftOut.add(turns.removeLast().name() + " (no time)");
+            Scenario last = turns.reversed().stream()
+                    .filter(scenario -> !preferred.contains(scenario))
+                    .findFirst()
+                    .orElse(turns.getLast());
+            turns.remove(turns.lastIndexOf(last));
+            leftOut.add(last.name() + " (no time)");
         }
         int sliceMs = (lengthMs - CALM_MS) / turns.size();
         for (int i = 0; i < turns.size(); i++) {

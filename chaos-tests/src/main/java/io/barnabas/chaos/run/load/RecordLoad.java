@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * A workload of producers that send at a fixed rate, and of a consumer and a {@link WatermarkReader} that follow them.
  */
-public final class RecordLoad extends TopicLoad {
+public sealed class RecordLoad extends TopicLoad permits KeyedLoad {
 
     /**
      * The parameters of the workload.
@@ -60,10 +60,15 @@ public final class RecordLoad extends TopicLoad {
         RecordSender.Sending sending = new RecordSender.Sending(
                 topic().partitions(), shape.acks(), shape.idempotent(), shape.keys(), shape.interval());
         for (int i = 0; i < shape.producers(); i++) {
-            workers().start(sender(sending)::run);
+            produce(sending);
         }
         workers().start(this::follow);
         workers().start(this::watch);
+    }
+
+    /** Starts one producer. */
+    void produce(RecordSender.Sending sending) {
+        workers().start(sender(sending)::run);
     }
 
     private void watch() {

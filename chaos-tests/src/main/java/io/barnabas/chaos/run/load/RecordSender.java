@@ -86,7 +86,7 @@ final class RecordSender {
                     case ALL -> "all";
                 });
         config.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, idempotent);
-        config.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+        config.putIfAbsent(ProducerConfig.LINGER_MS_CONFIG, 0);
         config.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS);
         config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, MAX_BLOCK_MS);
         return new KafkaProducer<>(config, new LongSerializer(), new LongSerializer());
@@ -108,6 +108,20 @@ final class RecordSender {
             for (long number = 0; !workers.stopped(); number++) {
                 send(number, padding, failed);
                 workers.pause(interval.get());
+            }
+        } finally {
+            producer.close(CLOSE_TIMEOUT);
+        }
+    }
+
+    /** As {@link #run()}, but sends a padded record to every partition before each pause. */
+    void runInBursts(byte[] padding) {
+        try {
+            for (long number = 0; !workers.stopped(); number++) {
+                send(number, padding, _ -> {});
+                if ((number + 1) % sending.partitions().size() == 0) {
+                    workers.pause(sending.interval());
+                }
             }
         } finally {
             producer.close(CLOSE_TIMEOUT);

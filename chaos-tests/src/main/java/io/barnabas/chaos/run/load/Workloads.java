@@ -28,6 +28,9 @@ public final class Workloads {
     /** The topics that have a record at every offset: no transactions, no compaction, no retention. */
     public static final Set<String> GAPLESS_TOPICS = Set.of("produce", "pairs", "idle", BacklogLoad.NAME);
 
+    private static final String SPARSE = "sparse";
+    private static final Set<String> MANY_PARTITIONS = Set.of(KeyedLoad.NAME, SPARSE);
+
     private static final Map<String, Function<LoadContext, Workload>> BY_NAME = new LinkedHashMap<>();
 
     static {
@@ -43,6 +46,9 @@ public final class Workloads {
         BY_NAME.put("transfers", TransferLoad::new);
         BY_NAME.put("copies", CopyLoad::new);
         BY_NAME.put("topics", ChurnLoad::new);
+        BY_NAME.put(KeyedLoad.NAME, KeyedLoad::new);
+        // For most of a minute, some of these partitions have no files yet, and some have only unsynced ones.
+        add(RecordLoad.Shape.plain(SPARSE, 30, 3, 1, Duration.ofMillis(1_500)));
     }
 
     private Workloads() {}
@@ -68,6 +74,14 @@ public final class Workloads {
                     "there is no workload \"" + name + "\"; there are " + String.join(", ", names()));
         }
         return maker.apply(context);
+    }
+
+    /** Returns a new workload of each kind that has few partitions. */
+    public static List<Workload> withFewPartitions(LoadContext context) {
+        return names().stream()
+                .filter(name -> !MANY_PARTITIONS.contains(name))
+                .map(name -> named(name, context))
+                .toList();
     }
 
     /** Returns a new workload of each kind. */

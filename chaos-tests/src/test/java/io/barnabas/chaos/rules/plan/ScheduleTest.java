@@ -113,6 +113,17 @@ class ScheduleTest {
                 .hasMessageContaining("bridge (needs network namespaces");
     }
 
+    @Test
+    void aPreferredScenarioGetsItsTurnWhenOthersAreLeftOut() {
+        List<Scenario> preferred = List.of(Scenarios.named("lose-files").orElseThrow());
+        long first = firstSeed();
+        for (long seed = first; seed < first + SEEDS; seed++) {
+            Plan plan = Schedule.of(Scenarios.all(), preferred, new Powers(3, EVERYTHING), Duration.ofSeconds(42), seed);
+
+            assertThat(plan.scenarios()).hasSize(2).contains("lose-files");
+        }
+    }
+
     /** While another node is down, wiping a disk may destroy the last replica of a record. */
     @Test
     void nothingIsReplacedBesideOtherFaults() {
@@ -122,7 +133,8 @@ class ScheduleTest {
                 .noneMatch(step -> step instanceof Step.Begin begin
                         && (begin.what() instanceof Fault.Replace
                                 || begin.what() instanceof Fault.ReplaceDisk
-                                || begin.what() instanceof Fault.LoseFiles));
+                                || begin.what() instanceof Fault.LoseFiles
+ || begin.what() instanceof Fault.LoseJournal));
     }
 
     @Test
