@@ -2,12 +2,12 @@ package io.barnabas.chaos.cluster;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import java.nio.file.Path;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * An ext4 file system on a loop device whose blocks are in memory. As with any disk, a write goes to the kernel's page

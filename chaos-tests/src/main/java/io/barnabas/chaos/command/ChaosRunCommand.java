@@ -63,7 +63,7 @@ public final class ChaosRunCommand implements ChaosSubcommand {
             description = {
                 "Scenarios that share the duration, or all but rolling-replacement, replace-disks, lose-files, upgrade,"
                         + " bucket and kill-to-the-last (default: ${DEFAULT-VALUE}). Scenarios that are named beside all get their time first."
- + " 'barnabas chaos list' shows them."
+                        + " 'barnabas chaos list' shows them."
             })
     private ScenarioChoice scenario;
 

@@ -2,8 +2,8 @@ package io.barnabas.chaos.command;
 
 import io.barnabas.chaos.rules.plan.Scenario;
 import io.barnabas.chaos.rules.plan.Scenarios;
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -21,7 +21,8 @@ record ScenarioChoice(String text, List<Scenario> scenarios, List<Scenario> name
     static final class Converter implements ITypeConverter<ScenarioChoice> {
         @Override
         public ScenarioChoice convert(String text) {
-            List<String> names = Stream.of(text.split(",", -1)).map(String::strip).toList();
+            List<String> names =
+                    Stream.of(text.split(",", -1)).map(String::strip).toList();
             List<Scenario> named = names.stream()
                     .filter(name -> !name.equals(ALL))
                     .map(name -> Scenarios.named(name)
@@ -29,7 +30,9 @@ record ScenarioChoice(String text, List<Scenario> scenarios, List<Scenario> name
                                     "there is no scenario '" + name + "'; 'barnabas chaos list' shows all")))
                     .toList();
             List<Scenario> scenarios = names.contains(ALL)
-                    ? Stream.concat(Scenarios.withoutLongOnes().stream(), named.stream()).distinct().toList()
+                    ? Stream.concat(Scenarios.withoutLongOnes().stream(), named.stream())
+                            .distinct()
+                            .toList()
                     : named;
             return new ScenarioChoice(text, scenarios, named);
         }

@@ -5,6 +5,7 @@ import io.barnabas.chaos.rules.check.Report;
 import io.barnabas.chaos.rules.check.Unavailability;
 import java.io.PrintWriter;
 import java.util.Locale;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Prints the results of the checks. */
@@ -12,7 +13,7 @@ final class VerdictText {
 
     private VerdictText() {}
 
-    /** Prints all but the summary line: promises, violations with their evidence, and unavailability by partition. */
+    /** Prints all but the summary line: promises, violations with their evidence, and unavailability by topic. */
     static void print(PrintWriter out, Report report) {
         out.println();
         for (Judgement judgement : report.judgements()) {
@@ -35,9 +36,11 @@ final class VerdictText {
         if (!report.unavailability().windows().isEmpty()) {
             out.println();
             out.println("Unavailable, in windows of more than 250 ms without an acknowledgement:");
-            report.unavailability()
-                    .byPartition()
-                    .forEach((partition, windows) -> out.println("  " + partition + ": " + windows(windows)));
+            report.unavailability().windows().stream()
+                    .collect(Collectors.groupingBy(
+                            window -> window.partition().topic(), TreeMap::new, Collectors.toList()))
+                    .forEach((topic, windows) ->
+                            out.println("  " + topic + ": " + windows(Unavailability.Distribution.of(windows))));
         }
         out.println();
     }

@@ -1,7 +1,5 @@
 package io.barnabas.chaos.run;
 
-import java.util.function.LongSupplier;
-import io.barnabas.chaos.rules.plan.Scenarios;
 import io.barnabas.chaos.bucket.S3Server;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.Promises;
@@ -14,6 +12,7 @@ import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Plan;
 import io.barnabas.chaos.rules.plan.Powers;
 import io.barnabas.chaos.rules.plan.Scenario;
+import io.barnabas.chaos.rules.plan.Scenarios;
 import io.barnabas.chaos.rules.plan.Schedule;
 import io.barnabas.chaos.run.load.BacklogLoad;
 import io.barnabas.chaos.run.load.HealthPoller;
@@ -42,6 +41,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
@@ -156,7 +156,8 @@ public final class ChaosRun {
                         ? Bucket.start(options.directory().resolve("bucket"), options.nodes() + 1, options.seed())
                         : null;
                 ChaosCluster cluster = ChaosCluster.start(clusterOptions(), tell)) {
-            plan = Schedule.of(options.scenarios(), options.preferred(), powers(cluster), options.duration(), options.seed());
+            plan = Schedule.of(
+                    options.scenarios(), options.preferred(), powers(cluster), options.duration(), options.seed());
             tell.accept(options.nodes() + " nodes serve: " + cluster.description());
             plan.leftOut().forEach(scenario -> tell.accept("left out: " + scenario));
             LiveFigures figures = new LiveFigures(UNAVAILABLE_NS);
@@ -174,8 +175,8 @@ public final class ChaosRun {
 
     private ChaosCluster.Options clusterOptions() {
         boolean hasBucket = needs(Fault.Needs.BUCKET);
-        boolean hasDisks =
-                options.namespaces() && (hasBucket || needs(Fault.Needs.DISKS) || needs(Fault.Needs.DEVICES) || needs(Fault.Needs.RELEASE));
+        boolean hasDisks = options.namespaces()
+                && (hasBucket || needs(Fault.Needs.DISKS) || needs(Fault.Needs.DEVICES) || needs(Fault.Needs.RELEASE));
         return new ChaosCluster.Options(
                 options.home(),
                 options.directory(),
@@ -272,8 +273,8 @@ public final class ChaosRun {
             moves.lostJournals().ifPresent(judgements::add);
             if (cluster.hasEarlierRelease()) {
                 UpgradeFinish finish = new UpgradeFinish(cluster, victims, nemesis, commentary);
-                LongSupplier acknowledged =
-                        () -> workloads.stream().mapToLong(Workload::acknowledged).sum();
+                LongSupplier acknowledged = () ->
+                        workloads.stream().mapToLong(Workload::acknowledged).sum();
                 afterwards(() -> finish.run(acknowledged, Long.hashCode(options.seed())), commentary);
             }
             if (trial.isPresent()) {

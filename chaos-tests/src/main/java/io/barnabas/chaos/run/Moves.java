@@ -1,11 +1,10 @@
 package io.barnabas.chaos.run;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.cluster.HostCommandException;
 import io.barnabas.chaos.rules.check.Findings;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Place;
-import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.cluster.HostCommandException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
@@ -149,7 +149,8 @@ final class Moves {
             if (isChecked) {
                 lostJournals.checked();
                 if (!hasNoticed) {
-                    lostJournals.broken("node " + node + " runs all replicas without its journal", Place.of("node " + node));
+                    lostJournals.broken(
+                            "node " + node + " runs all replicas without its journal", Place.of("node " + node));
                 }
             }
         };

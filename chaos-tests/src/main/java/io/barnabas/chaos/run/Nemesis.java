@@ -1,6 +1,5 @@
 package io.barnabas.chaos.run;
 
-import java.util.function.Consumer;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.cluster.HostCommandException;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Injects faults and heals them, and records both in the journal. For one thread. */

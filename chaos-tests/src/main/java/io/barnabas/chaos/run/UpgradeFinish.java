@@ -56,7 +56,10 @@ final class UpgradeFinish {
             awaitService();
         }
         commentary.say("finishes the upgrade: "
-                + cluster.command(STOPPING, "upgrade", "finish").lines().findFirst().orElse(""));
+                + cluster.command(STOPPING, "upgrade", "finish")
+                        .lines()
+                        .findFirst()
+                        .orElse(""));
         awaitService();
         long enough = acknowledged.getAsLong() + WRITES;
         await(() -> acknowledged.getAsLong() < enough ? Optional.of("too few writes succeed") : Optional.empty());

@@ -44,7 +44,8 @@ public final class Schedule {
      *
      * @param preferred a part of the requested scenarios
      */
-    public static Plan of(List<Scenario> requested, List<Scenario> preferred, Powers powers, Duration duration, long seed) {
+    public static Plan of(
+            List<Scenario> requested, List<Scenario> preferred, Powers powers, Duration duration, long seed) {
         Schedule schedule = new Schedule(seed, powers);
         List<String> leftOut = new ArrayList<>();
         List<Scenario> turns = new ArrayList<>();

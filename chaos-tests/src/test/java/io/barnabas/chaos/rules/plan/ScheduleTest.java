@@ -118,7 +118,8 @@ class ScheduleTest {
         List<Scenario> preferred = List.of(Scenarios.named("lose-files").orElseThrow());
         long first = firstSeed();
         for (long seed = first; seed < first + SEEDS; seed++) {
-            Plan plan = Schedule.of(Scenarios.all(), preferred, new Powers(3, EVERYTHING), Duration.ofSeconds(42), seed);
+            Plan plan =
+                    Schedule.of(Scenarios.all(), preferred, new Powers(3, EVERYTHING), Duration.ofSeconds(42), seed);
 
             assertThat(plan.scenarios()).hasSize(2).contains("lose-files");
         }
@@ -134,7 +135,7 @@ class ScheduleTest {
                         && (begin.what() instanceof Fault.Replace
                                 || begin.what() instanceof Fault.ReplaceDisk
                                 || begin.what() instanceof Fault.LoseFiles
- || begin.what() instanceof Fault.LoseJournal));
+                                || begin.what() instanceof Fault.LoseJournal));
     }
 
     @Test
