@@ -3,15 +3,18 @@ package io.barnabas.cli.bench;
 import io.barnabas.cli.bench.compare.BarnabasSystem;
 import io.barnabas.cli.bench.compare.CompareRun;
 import io.barnabas.cli.bench.compare.ComparedSystem;
+import io.barnabas.cli.bench.compare.FloorSystem;
 import io.barnabas.cli.bench.compare.KafkaJars;
 import io.barnabas.cli.bench.compare.KafkaSystem;
 import io.barnabas.cli.bench.rules.Comparison;
+import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,11 +35,12 @@ import picocli.CommandLine.Spec;
         name = "compare",
         description = {
             "Start three nodes of Apache Kafka and three of Barnabas in turn on this machine, have both do the "
-                    + "same, and tell the ratio of each figure.",
+                    + "same, and tell the ratio of each figure. A third system, the floor, does the least that is needed to"
+                    + " acknowledge a batch after two of three nodes have synced it.",
             "The clients are stock ones and run in this process. Apache Kafka is fetched from Maven Central "
                     + "(needs mvn). Ratios are Barnabas' median over Kafka's.",
             "",
-            "Workloads: start, produce, produce-small, end-to-end-RATE, scan, failover, partitions, restart,"
+            "Workloads: start, produce, produce-small, end-to-end-RATE, scan, failover, failover-silent, partitions, restart,"
                     + " transactions, mixed, queue, streams, and omb:NAME, a workload of the OpenMessaging Benchmark with one"
                     + " topic, such as omb:1-topic-16-partitions-1kb; with parameters as in produce:partitions=6:size=100:rate=5000."
         },
@@ -66,6 +70,9 @@ final class BenchCompareCommand implements Runnable {
     private static final String KAFKA_JAVA = "-Xmx1g -XX:+UseG1GC -XX:MaxGCPauseMillis=20"
             + " -XX:InitiatingHeapOccupancyPercent=35 -XX:+ExplicitGCInvokesConcurrent";
 
+    /** The time for which fresh nodes must hardly compile to count as warm. */
+    private static final int WARM_SECONDS = 10;
+
     @Spec
     private CommandSpec spec;
 
@@ -76,7 +83,7 @@ final class BenchCompareCommand implements Runnable {
             names = "--workloads",
             paramLabel = "NAME",
             split = ",",
-            defaultValue = "start,produce,produce-small,end-to-end-300,end-to-end-1000,scan,failover,partitions",
+            defaultValue = Workload.USUAL,
             description = "What to do, in this order (default: ${DEFAULT-VALUE}).")
     private List<String> workloads;
 
@@ -93,7 +100,7 @@ final class BenchCompareCommand implements Runnable {
     @Option(names = "--tls", description = "Let clients and nodes of both speak TLS.")
     private boolean tls;
 
-    @Option(names = "--records", description = "Records of produce, scan and mixed.")
+    @Option(names = "--records", description = "Records of scan and mixed, and of produce instead of a time.")
     private Optional<Long> records = Optional.empty();
 
     @Option(names = "--partitions", split = ",", description = "Run produce with each of these numbers of partitions.")
@@ -105,7 +112,7 @@ final class BenchCompareCommand implements Runnable {
     @Option(names = "--kills", description = "Kills of failover in each turn.")
     private Optional<Integer> kills = Optional.empty();
 
-    @Option(names = "--seconds", description = "Measured time of end-to-end and mixed.")
+    @Option(names = "--seconds", description = "Measured time of each timed workload (produce, end-to-end: 60).")
     private Optional<Integer> seconds = Optional.empty();
 
     @Option(names = "--rest", paramLabel = "SECONDS", description = "Rest of partitions.")
@@ -114,8 +121,28 @@ final class BenchCompareCommand implements Runnable {
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
-            description = "Time of produce and end-to-end before it counts (for scan: how many scans).")
+            description = "Shortest warm-up of each workload; 0 for no warm-up at all (for scan: how many scans).")
     private Optional<Integer> warmUp = Optional.empty();
+
+    @Option(
+            names = "--warm-up-limit",
+            paramLabel = "SECONDS",
+            description = "Longest warm-up of produce and end-to-end, if the nodes still compile (default: 30).")
+    private Optional<Integer> warmUpLimit = Optional.empty();
+
+    @Option(
+            names = "--first-warm-up",
+            paramLabel = "SECONDS",
+            defaultValue = "300",
+            description = "Longest warm-up of fresh nodes. It ends when compiling takes less than "
+                    + WarmUp.WARM_PERCENT + "%% of their CPU time (default: ${DEFAULT-VALUE}).")
+    private int firstWarmUp;
+
+    @Option(
+            names = "--floor-seconds",
+            paramLabel = "SECONDS",
+            description = "Measure the floor for at most this time in each workload; 0 leaves it out, as --tls does.")
+    private int floorSeconds = Integer.MAX_VALUE;
 
     @Option(
             names = "--work",
@@ -178,6 +205,9 @@ final class BenchCompareCommand implements Runnable {
         if (rounds < 1) {
             throw new ParameterException(spec.commandLine(), "--rounds begins at 1");
         }
+        if (firstWarmUp < 0 || floorSeconds < 0) {
+            throw new ParameterException(spec.commandLine(), "--first-warm-up and --floor-seconds begin at 0");
+        }
         List<Workload> planned = planned();
         markdown.ifPresent(page -> {
             if (!ComparisonMarkdown.hasPlace(read(page))) {
@@ -199,11 +229,16 @@ final class BenchCompareCommand implements Runnable {
                 ComparisonPage.rows(comparison),
                 ComparisonPage.tree(comparison),
                 ComparisonPage.of(comparison));
-        markdown.ifPresent(page -> write(page, ComparisonMarkdown.replace(read(page), comparison, commandLine())));
+        writeMarkdown(comparison);
+        ComparisonPage.notes(comparison).forEach(spec.commandLine().getErr()::println);
         if (!comparison.failures().isEmpty()) {
             throw new CommandFailedException(comparison.failures().size() + " failed; first: "
                     + comparison.failures().getFirst());
         }
+    }
+
+    private void writeMarkdown(Comparison comparison) {
+        markdown.ifPresent(page -> write(page, ComparisonMarkdown.replace(read(page), comparison, commandLine())));
     }
 
     private List<String> commandLine() {
@@ -235,8 +270,14 @@ final class BenchCompareCommand implements Runnable {
         seconds.ifPresent(value -> changed.put("seconds", value.toString()));
         rest.ifPresent(value -> changed.put("rest", value.toString()));
         warmUp.ifPresent(value -> changed.put("warm-up", value.toString()));
+        warmUpLimit.ifPresent(value -> changed.put("warm-up-limit", value.toString()));
+        List<String> names = new ArrayList<>(workloads);
+        if (!partitions.isEmpty() && !spec.commandLine().getParseResult().hasMatchedOption("--workloads")) {
+            // The usual workloads name their partitions, so --partitions needs one that does not.
+            names.add(names.indexOf("partitions"), "produce");
+        }
         try {
-            return Workload.parseAll(workloads, partitions, sizes, changed);
+            return Workload.parseAll(names, partitions, sizes, changed);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--workloads: " + e.getMessage(), e);
         }
@@ -245,16 +286,29 @@ final class BenchCompareCommand implements Runnable {
     private Comparison compare(List<Workload> planned) {
         ComparedSystem baseline = earlier.<ComparedSystem>map(home -> BarnabasSystem.earlier(home, barnabasConfig, tls))
                 .orElseGet(this::kafka);
-        ComparedSystem barnabas = new BarnabasSystem(barnabasConfig, tls);
+        List<ComparedSystem> systems = new ArrayList<>(List.of(baseline, new BarnabasSystem(barnabasConfig, tls)));
+        if (floorSeconds > 0 && !tls) {
+            systems.add(new FloorSystem(Duration.ofSeconds(floorSeconds)));
+        }
         Path directory = directory();
-        CompareRun.Settings settings = new CompareRun.Settings(rounds, planned, directory, port, keep, limit, shown());
+        CompareRun.Settings settings =
+                new CompareRun.Settings(rounds, planned, firstWarmUp(), directory, port, keep, limit, shown());
         Comparison comparison = new CompareRun(
-                        baseline, barnabas, settings, spec.commandLine().getErr())
-                .run(part -> report.write(ComparisonPage.tree(part), ComparisonPage.of(part)));
+                        systems, settings, spec.commandLine().getErr())
+                .run(part -> {
+                    report.write(ComparisonPage.tree(part), ComparisonPage.of(part));
+                    writeMarkdown(part);
+                });
         if (keep) {
             spec.commandLine().getErr().println("data and logs are in " + directory);
         }
         return comparison;
+    }
+
+    private WarmUp firstWarmUp() {
+        return warmUp.equals(Optional.of(0))
+                ? WarmUp.NONE
+                : new WarmUp(Duration.ofSeconds(Math.min(WARM_SECONDS, firstWarmUp)), Duration.ofSeconds(firstWarmUp));
     }
 
     private ComparedSystem kafka() {

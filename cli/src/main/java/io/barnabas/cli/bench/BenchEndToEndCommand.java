@@ -1,6 +1,7 @@
 package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.EndToEndBench;
+import io.barnabas.cli.bench.load.ProducerSettings;
 import io.barnabas.cli.bench.load.StampedLoad;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -10,11 +11,16 @@ import picocli.CommandLine.Option;
 @Command(
         name = "end-to-end",
         description = {
-            "Send records at a fixed rate (linger 0, acks=all) and time each until a consumer has it.",
+            "Send records at a fixed rate with acks=all, and time each until a consumer has it.",
             "Time counts from when a record was due, so that a stall counts for all records that it holds up."
         },
         mixinStandardHelpOptions = true,
-        footer = {"", "Example:", "  barnabas bench end-to-end --rate 1000 --seconds 30 --html latency.html"})
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas bench end-to-end --rate 1000 --seconds 30 --html latency.html",
+            "  barnabas bench end-to-end --keyed --partitions 100 --rate 2000 --record-size 100"
+        })
 final class BenchEndToEndCommand implements Runnable {
 
     @Mixin
@@ -26,9 +32,23 @@ final class BenchEndToEndCommand implements Runnable {
     @Mixin
     private FixedRateOptions load;
 
+    @Mixin
+    private ProducerOptions producer;
+
+    @Option(names = "--linger", defaultValue = "0", description = "Milliseconds (default: ${DEFAULT-VALUE}).")
+    private int linger;
+
     @Override
     public void run() {
-        StampedLoad.Settings settings = load.load(bench, 1, rate);
+        StampedLoad.Settings asked = load.load(bench, 1, rate);
+        StampedLoad.Settings settings = new StampedLoad.Settings(
+                1,
+                rate,
+                asked.recordSize(),
+                producer.keyed(),
+                producer.warmUp(bench, asked.warmUp().minimum()),
+                asked.time(),
+                ProducerSettings.batching(producer.batchSize(), linger));
         bench.tell((cluster, topic, nodes) -> new EndToEndBench(cluster, topic, nodes, settings).run());
     }
 }

@@ -2,10 +2,7 @@ package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.FailoverBench;
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Durations;
-import io.barnabas.cli.shared.Failures;
-import java.io.IOException;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,9 +23,11 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "Example:",
+            "Examples:",
             "  barnabas bench failover --kills 10 --kill 'kill -9 $(cat my-cluster/node-$NODE/node.pid)' \\",
-            "      --restart 'barnabas quorum bootstrap --local 3 --dir my-cluster'"
+            "      --restart 'barnabas quorum bootstrap --local 3 --dir my-cluster'",
+            "  barnabas bench failover --request-timeout 500ms --kill 'kill -STOP $(cat my-cluster/node-$NODE/node.pid)' \\",
+            "      --restart 'kill -CONT $(cat my-cluster/node-$NODE/node.pid)'"
         })
 final class BenchFailoverCommand implements Runnable {
 
@@ -76,6 +75,15 @@ final class BenchFailoverCommand implements Runnable {
             description = "Time in sync before a kill, and watched after it (default: ${DEFAULT-VALUE}).")
     private Duration calm;
 
+    @Option(
+            names = "--request-timeout",
+            paramLabel = "TIME",
+            defaultValue = "30s",
+            converter = Durations.Converter.class,
+            description = "The producer's request.timeout.ms. It waits this long for a silent node, so lower it to see"
+                    + " the cluster's own time (default: ${DEFAULT-VALUE}).")
+    private Duration requestTimeout;
+
     @Override
     public void run() {
         if (kills < 1 || intervalMs < 1) {
@@ -84,34 +92,16 @@ final class BenchFailoverCommand implements Runnable {
         FailoverBench.NodeFaults faults = new FailoverBench.NodeFaults() {
             @Override
             public void kill(int node) {
-                shell("--kill", kill, node);
+                new NodeCommand("--kill", kill).run(node);
             }
 
             @Override
             public void restart(int node) {
-                shell("--restart", restart, node);
+                new NodeCommand("--restart", restart).run(node);
             }
         };
         FailoverBench.Settings settings =
-                new FailoverBench.Settings(victim, kills, Duration.ofMillis(intervalMs), calm);
+                new FailoverBench.Settings(victim, kills, Duration.ofMillis(intervalMs), calm, requestTimeout);
         report.tell(spec.commandLine().getOut(), new FailoverBench(cluster, faults, settings).run());
-    }
-
-    private static void shell(String option, String line, int node) {
-        ProcessBuilder command = new ProcessBuilder("sh", "-c", line)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
-        command.environment().put("NODE", Integer.toString(node));
-        try {
-            int code = command.start().waitFor();
-            if (code != 0) {
-                throw new CommandFailedException("the command of " + option + " failed with exit code " + code);
-            }
-        } catch (IOException e) {
-            throw new CommandFailedException("cannot run the command of " + option + ": " + Failures.line(e), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailedException("interrupted", e);
-        }
     }
 }

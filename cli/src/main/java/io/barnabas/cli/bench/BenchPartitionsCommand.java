@@ -5,6 +5,7 @@ import io.barnabas.cli.bench.load.PartitionsBench;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Durations;
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,14 +17,16 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "partitions",
         description = {
-            "Make a topic of many partitions and write one record to each; tell how long it took.",
+            "Make topics of many partitions and write one record to each; tell how long it took.",
             "With --pids and --rest, also what the nodes use when nothing happens, in the second half of that time."
         },
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "Example:",
-            "  barnabas bench partitions --partitions 1000 --rest 60s --pids $(cat my-cluster/*/node.pid | paste -sd,)"
+            "Examples:",
+            "  barnabas bench partitions --partitions 1000 --rest 60s --pids $(cat my-cluster/*/node.pid | paste -sd,)",
+            "  barnabas bench partitions --partitions 100000 --topics 10 --keep \\",
+            "      --kill 'kill -9 $(cat my-cluster/node-$NODE/node.pid)'"
         })
 final class BenchPartitionsCommand implements Runnable {
 
@@ -56,16 +59,41 @@ final class BenchPartitionsCommand implements Runnable {
             description = "How long to leave the nodes alone afterwards (default: ${DEFAULT-VALUE}).")
     private Duration rest;
 
+    @Option(
+            names = "--topics",
+            defaultValue = "1",
+            description = "Topics that share the partitions (default: ${DEFAULT-VALUE}).")
+    private int topics;
+
+    @Option(
+            names = "--kill",
+            paramLabel = "COMMAND",
+            description =
+                    "A shell command that kills node $NODE. It runs at the end, to measure when all partitions serve"
+                            + " again. The node is not restarted.")
+    private Optional<String> kill = Optional.empty();
+
+    @Option(names = "--keep", description = "Do not delete the topics afterwards.")
+    private boolean keep;
+
     @Override
     public void run() {
         if (partitions < 1) {
             throw new ParameterException(spec.commandLine(), "--partitions takes 1 or more, not " + partitions);
         }
+        if (topics < 1 || topics > partitions) {
+            throw new ParameterException(spec.commandLine(), "--topics takes 1 to " + partitions + ", not " + topics);
+        }
         if (!rest.isZero() && !nodes.areKnown()) {
             throw new ParameterException(spec.commandLine(), "--rest measures the nodes' processes; name them: --pids");
         }
-        report.tell(
-                spec.commandLine().getOut(),
-                new PartitionsBench(cluster, nodes, partitions, replicationFactor, rest).run());
+        PartitionsBench.Settings settings = new PartitionsBench.Settings(
+                partitions,
+                topics,
+                replicationFactor,
+                rest,
+                kill.map(line -> new NodeCommand("--kill", line)::run),
+                keep);
+        report.tell(spec.commandLine().getOut(), new PartitionsBench(cluster, nodes, settings).run());
     }
 }

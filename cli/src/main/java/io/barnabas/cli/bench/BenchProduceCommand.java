@@ -1,6 +1,7 @@
 package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.ProduceBench;
+import io.barnabas.cli.bench.load.ProducerSettings;
 import io.barnabas.net.schema.format.SchemaId;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,8 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  barnabas bench produce --partitions 6 --records 1000000 --html produce.html",
-            "  barnabas bench produce --throughput 5000 --record-size 100 --linger 0"
+            "  barnabas bench produce --throughput 5000 --record-size 100 --linger 0",
+            "  barnabas bench produce --keyed --partitions 100 --record-size 100 --seconds 60"
         })
 final class BenchProduceCommand implements Runnable {
 
@@ -27,6 +29,9 @@ final class BenchProduceCommand implements Runnable {
 
     @Option(names = "--records", defaultValue = "500000", description = "Measured (default: ${DEFAULT-VALUE}).")
     private long records;
+
+    @Option(names = "--seconds", description = "Measure for this time instead of a number of --records.")
+    private Optional<Integer> seconds = Optional.empty();
 
     @Option(names = "--record-size", defaultValue = "1000", description = "Bytes of each (default: ${DEFAULT-VALUE}).")
     private int recordSize;
@@ -51,8 +56,8 @@ final class BenchProduceCommand implements Runnable {
     @Option(names = "--acks", defaultValue = "all", description = "0, 1 or all (default: ${DEFAULT-VALUE}).")
     private String acks;
 
-    @Option(names = "--batch-size", defaultValue = "16384", description = "Bytes (default: ${DEFAULT-VALUE}).")
-    private int batchSize;
+    @Mixin
+    private ProducerOptions producer;
 
     @Option(names = "--linger", defaultValue = "5", description = "Milliseconds (default: ${DEFAULT-VALUE}).")
     private int linger;
@@ -75,16 +80,16 @@ final class BenchProduceCommand implements Runnable {
         bench.require(
                 records > 0 && recordSize >= 0 && producers > 0 && warmUp >= 0,
                 "records and producers begin at 1, sizes and times at 0");
+        bench.require(seconds.orElse(1) > 0, "--seconds must be above 0");
         ProduceBench.Settings settings = new ProduceBench.Settings(
-                records,
+                seconds.isPresent() ? 0 : records,
+                Duration.ofSeconds(seconds.orElse(0)),
                 recordSize,
+                producer.keyed(),
                 throughput,
                 producers,
-                Duration.ofSeconds(warmUp),
-                acks,
-                batchSize,
-                linger,
-                compression);
+                producer.warmUp(bench, Duration.ofSeconds(warmUp)),
+                new ProducerSettings(acks, producer.batchSize(), linger, compression));
         byte[] prefix = schemaId.map(id -> new SchemaId.Numeric(id).bytes()).orElse(new byte[0]);
         bench.tell((cluster, topic, nodes) -> new ProduceBench(cluster, topic, nodes, settings, prefix).run());
     }

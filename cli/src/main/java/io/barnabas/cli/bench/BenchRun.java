@@ -41,6 +41,10 @@ final class BenchRun {
         }
     }
 
+    boolean knowsNodes() {
+        return nodes.areKnown();
+    }
+
     void tell(Bench bench) {
         tell(0, 0, bench);
     }

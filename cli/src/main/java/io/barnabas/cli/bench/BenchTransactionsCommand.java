@@ -23,14 +23,20 @@ final class BenchTransactionsCommand implements Runnable {
     @Option(names = "--producers", defaultValue = "10", description = "Producers (default: ${DEFAULT-VALUE}).")
     private int producers;
 
+    @Option(
+            names = "--rate",
+            defaultValue = "-1",
+            description = "Transactions a second in all; -1 for as many as possible (default: ${DEFAULT-VALUE}).")
+    private double rate;
+
     @Mixin
     private FixedRateOptions load;
 
     @Override
     public void run() {
         StampedLoad.Settings asked = load.load(bench, producers, 1);
-        TransactionsBench.Settings settings =
-                new TransactionsBench.Settings(producers, asked.recordSize(), asked.warmUp(), asked.time());
+        TransactionsBench.Settings settings = new TransactionsBench.Settings(
+                producers, rate, asked.recordSize(), asked.warmUp().minimum(), asked.time());
         bench.tell((cluster, topic, nodes) -> new TransactionsBench(cluster, topic, nodes, settings).run());
     }
 }

@@ -1,10 +1,12 @@
 package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.rules.Comparison;
+import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.report.Numbers;
 import io.barnabas.cli.shared.Program;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -14,15 +16,15 @@ final class ComparisonMarkdown {
     static final String BEGIN = "<!-- bench compare -->\n";
     static final String END = "<!-- end of bench compare -->\n";
 
+    private static final String CPU = "CPU of the nodes";
+
     /** The ends of names of figures that say little beside the others, or the same again. */
     private static final Set<String> LESSER = Set.of(
             "records",
-            "time",
             "p95",
             "p99.9",
             "max",
-            "acknowledged",
-            "received",
+            "longest silence p99",
             "received twice",
             "memory of the nodes",
             "threads of the nodes",
@@ -30,8 +32,11 @@ final class ComparisonMarkdown {
             "thread switches of the nodes",
             "without files",
             "formatting",
-            "starting",
-            "written");
+            "starting");
+
+    /** Figures that are shown although they are lesser or not rated. */
+    private static final Set<String> KEPT =
+            Set.of("at rest: memory of the nodes", "warm-up", "compiling while measured");
 
     private ComparisonMarkdown() {}
 
@@ -50,39 +55,74 @@ final class ComparisonMarkdown {
     }
 
     private static String of(Comparison comparison, String command) {
-        StringBuilder text = new StringBuilder("\n    " + command + "\n\n| workload | figure | " + comparison.baseline()
-                + " | " + comparison.candidate() + " | ratio | in single rounds |\n|---|---|---|---|---|---|\n");
-        String workload = "";
-        for (Comparison.Row row : comparison.rows()) {
-            if (LESSER.stream().noneMatch(row.figure()::endsWith)
-                    || row.figure().equals("at rest: memory of the nodes")) {
-                text.append("| ")
-                        .append(row.workload().equals(workload) ? "" : "`" + row.workload() + "`")
-                        .append(" | ")
-                        .append(row.figure() + (row.unit().isEmpty() ? "" : ", " + row.unit()))
-                        .append(" | ")
-                        .append(shown(Comparison.Row.median(row.baseline())))
-                        .append(" | ")
-                        .append(shown(Comparison.Row.median(row.candidate())))
-                        .append(" | ")
-                        .append(row.ratio()
-                                .map(ratio -> row.isBetter().orElse(false)
-                                        ? "**" + Numbers.text(ratio) + "**"
-                                        : Numbers.text(ratio))
-                                .orElse(""))
-                        .append(" | ")
-                        .append(row.ratiosByRound()
-                                .filter(ratios -> ratios.values().size() > 1)
-                                .map(ratios -> Numbers.text(ratios.lowest()) + " to " + Numbers.text(ratios.highest()))
-                                .orElse(""))
-                        .append(" |\n");
-                workload = row.workload();
+        List<String> heads = new ArrayList<>(List.of(
+                "workload", "figure", comparison.baseline(), comparison.candidate(), "ratio", "in single rounds"));
+        if (comparison.hasFloor()) {
+            heads.addAll(List.of(Comparison.FLOOR, "ratio to the floor"));
+        }
+        StringBuilder text =
+                new StringBuilder("\n    " + command + "\n\n" + line(heads) + "|---".repeat(heads.size()) + "|\n");
+        for (String workload : comparison.workloads()) {
+            String name = "`" + workload + "`";
+            for (Comparison.Row row : shownRows(comparison, workload)) {
+                text.append(line(cells(comparison, name, row)));
+                name = "";
             }
         }
-        return text.append('\n').toString();
+        text.append('\n');
+        List<String> notes = ComparisonPage.notes(comparison);
+        notes.forEach(note -> text.append("- ").append(note).append('\n'));
+        return text.append(notes.isEmpty() ? "" : "\n").toString();
     }
 
-    private static String shown(Optional<Double> median) {
-        return median.map(Numbers::text).orElse("failed");
+    private static List<Comparison.Row> shownRows(Comparison comparison, String workload) {
+        List<Comparison.Row> rows = comparison.rows().stream()
+                .filter(row -> row.workload().equals(workload))
+                .toList();
+        // CPU seconds depend on the length of a measurement, so a rate takes their place where there is one.
+        boolean hasCpuRate = rows.stream()
+                .anyMatch(row -> row.figure().equals(CPU) && !row.unit().equals("s"));
+        return rows.stream()
+                .filter(row -> KEPT.contains(row.figure())
+                        || (row.better() != Figure.Better.NEITHER
+                                && LESSER.stream().noneMatch(row.figure()::endsWith)))
+                .filter(row ->
+                        !(hasCpuRate && row.figure().equals(CPU) && row.unit().equals("s")))
+                .toList();
+    }
+
+    private static List<String> cells(Comparison comparison, String workload, Comparison.Row row) {
+        boolean isRated = row.better() != Figure.Better.NEITHER;
+        List<String> cells = new ArrayList<>(List.of(
+                workload,
+                row.figure() + (row.unit().isEmpty() ? "" : ", " + row.unit()),
+                cell(comparison, row, comparison.baseline(), row.baseline()),
+                cell(comparison, row, comparison.candidate(), row.candidate()),
+                row.ratio()
+                        .filter(ratio -> isRated)
+                        .map(ratio ->
+                                row.isBetter().orElse(false) ? "**" + Numbers.text(ratio) + "**" : Numbers.text(ratio))
+                        .orElse(""),
+                row.ratiosByRound()
+                        .filter(ratios -> isRated && ratios.values().size() > 1)
+                        .map(ComparisonPage::spread)
+                        .orElse("")));
+        if (comparison.hasFloor()) {
+            cells.add(ComparisonPage.cell(row, Comparison.FLOOR, row.floor()).orElse(""));
+            cells.add(row.ratioToFloor()
+                    .filter(ratio -> isRated)
+                    .map(Numbers::text)
+                    .orElse(""));
+        }
+        return cells;
+    }
+
+    private static String cell(Comparison comparison, Comparison.Row row, String system, Map<Integer, Double> values) {
+        boolean hasFailed = comparison.failures().stream().anyMatch(failure -> failure.contains(system));
+        return ComparisonPage.cell(row, system, values).orElse(hasFailed ? "failed" : ComparisonPage.NOT_MEASURED);
+    }
+
+    private static String line(List<String> cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.cli.bench;
 import io.barnabas.cli.bench.rules.Comparison;
 import io.barnabas.cli.bench.rules.Measurement;
 import io.barnabas.cli.bench.rules.Sample;
+import io.barnabas.cli.bench.rules.Slices;
 import io.barnabas.cli.report.Html;
 import io.barnabas.cli.report.Numbers;
 import java.util.ArrayList;
@@ -14,6 +15,10 @@ import java.util.Optional;
 /** Formats a comparison as rows of a table, as an HTML page, and as a tree for JSON. */
 public final class ComparisonPage {
 
+    static final String NOT_MEASURED = "not measured";
+    private static final String RANGES = "In parentheses: the lowest and highest of the " + Slices.SECONDS
+            + " s slices of the measurements; for a failover, of the single faults.";
+
     private ComparisonPage() {}
 
     /** Returns one row for each figure; the ratio is the candidate's value over the baseline's. */
@@ -24,8 +29,17 @@ public final class ComparisonPage {
             cells.put("workload", row.workload());
             cells.put("figure", row.figure());
             cells.put("unit", row.unit());
-            cells.put(comparison.baseline(), median(row.baseline()));
-            cells.put(comparison.candidate(), median(row.candidate()));
+            cells.put(
+                    comparison.baseline(),
+                    cell(row, comparison.baseline(), row.baseline()).orElse(NOT_MEASURED));
+            cells.put(
+                    comparison.candidate(),
+                    cell(row, comparison.candidate(), row.candidate()).orElse(NOT_MEASURED));
+            if (comparison.hasFloor()) {
+                cells.put(
+                        Comparison.FLOOR,
+                        cell(row, Comparison.FLOOR, row.floor()).orElse(""));
+            }
             cells.put("ratio", row.ratio().map(Numbers::text).orElse("-"));
             cells.put(
                     "of single rounds",
@@ -38,12 +52,28 @@ public final class ComparisonPage {
         return rows;
     }
 
-    private static String median(Map<Integer, Double> values) {
-        return Comparison.Row.median(values).map(Numbers::text).orElse("not measured");
+    /** Returns a system's median, with the range of the parts of its measurements where there are several. */
+    static Optional<String> cell(Comparison.Row row, String system, Map<Integer, Double> values) {
+        return Comparison.Row.median(values)
+                .map(median -> Numbers.text(median)
+                        + row.partsOf(system)
+                                .map(parts -> " (" + spread(parts) + ")")
+                                .orElse(""));
     }
 
-    private static String spread(Sample ratios) {
-        return Numbers.text(ratios.lowest()) + " to " + Numbers.text(ratios.highest());
+    /** Returns the sentences that belong below a table of the comparison. */
+    static List<String> notes(Comparison comparison) {
+        List<String> notes = new ArrayList<>(comparison.notes());
+        if (comparison.rows().stream()
+                .anyMatch(row -> row.parts().keySet().stream()
+                        .anyMatch(system -> row.partsOf(system).isPresent()))) {
+            notes.addFirst(RANGES);
+        }
+        return notes;
+    }
+
+    static String spread(Sample values) {
+        return Numbers.text(values.lowest()) + " to " + Numbers.text(values.highest());
     }
 
     /** Returns the whole comparison, with each value of each round. */
@@ -57,8 +87,12 @@ public final class ComparisonPage {
             figure.put("better", row.better());
             figure.put("baseline", row.baseline());
             figure.put("candidate", row.candidate());
+            figure.put("floor", row.floor());
+            figure.put("parts", row.parts());
             put(figure, "baselineMedian", Comparison.Row.median(row.baseline()));
             put(figure, "candidateMedian", Comparison.Row.median(row.candidate()));
+            put(figure, "floorMedian", Comparison.Row.median(row.floor()));
+            put(figure, "ratioToFloor", row.ratioToFloor());
             put(figure, "ratio", row.ratio());
             put(figure, "lowestRatio", row.ratiosByRound().map(Sample::lowest));
             put(figure, "highestRatio", row.ratiosByRound().map(Sample::highest));
@@ -70,6 +104,7 @@ public final class ComparisonPage {
         tree.put("candidate", comparison.candidate());
         tree.put("settings", comparison.settings());
         tree.put("failures", comparison.failures());
+        tree.put("notes", comparison.notes());
         tree.put("figures", figures);
         tree.put("runs", comparison.runs());
         return tree;
@@ -93,6 +128,8 @@ public final class ComparisonPage {
                     1,
                     comparison.failures().stream().map(List::of).toList()));
         }
+        notes(comparison)
+                .forEach(note -> body.append("<p>").append(Html.escape(note)).append("</p>\n"));
         for (String workload : comparison.workloads()) {
             body.append("<h2>").append(Html.escape(workload)).append("</h2>\n");
             List<Map<String, Object>> rows = rows(comparison).stream()
@@ -117,7 +154,8 @@ public final class ComparisonPage {
         Map<String, List<Charts.Drawn<Measurement.Series>>> series = new LinkedHashMap<>();
         for (Comparison.Run run : comparison.runs()) {
             if (run.measurement().workload().equals(workload)) {
-                int colour = run.system().equals(comparison.baseline()) ? 1 : 0;
+                int colour = List.of(comparison.candidate(), comparison.baseline(), Comparison.FLOOR)
+                        .indexOf(run.system());
                 String name = run.system() + ", round " + run.round();
                 run.measurement()
                         .curves()

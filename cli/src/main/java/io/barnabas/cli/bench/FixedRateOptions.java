@@ -2,6 +2,7 @@ package io.barnabas.cli.bench;
 
 import io.barnabas.cli.bench.load.Payload;
 import io.barnabas.cli.bench.load.StampedLoad;
+import io.barnabas.cli.bench.rules.WarmUp;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
@@ -31,6 +32,6 @@ final class FixedRateOptions {
                 producers > 0 && rate > 0 && seconds > 0 && warmUp >= 0 && recordSize >= Payload.STAMP,
                 "--rate, --seconds and --producers must be above 0, and --record-size at least " + Payload.STAMP);
         return new StampedLoad.Settings(
-                producers, rate, recordSize, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
+                producers, rate, recordSize, WarmUp.fixed(Duration.ofSeconds(warmUp)), Duration.ofSeconds(seconds));
     }
 }

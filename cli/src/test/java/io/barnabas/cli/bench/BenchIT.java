@@ -10,7 +10,10 @@ import io.barnabas.cli.Shell;
 import io.barnabas.cli.bench.compare.BarnabasSystem;
 import io.barnabas.cli.bench.compare.CompareRun;
 import io.barnabas.cli.bench.compare.ComparedSystem;
+import io.barnabas.cli.bench.compare.FloorSystem;
 import io.barnabas.cli.bench.rules.Comparison;
+import io.barnabas.cli.bench.rules.Figure;
+import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.LocalNode;
@@ -24,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -117,6 +121,19 @@ class BenchIT {
     }
 
     @Test
+    void keyedRecordsAreSentForATimeAfterAWarmUp() throws Exception {
+        String line =
+                "produce --keyed --partitions 3 --seconds 1 --throughput 100 --warm-up 1 --warm-up-limit 1 --pids ";
+
+        Map<String, Double> figures = bench((line + pids()).split(" "));
+
+        assertThat(figures.get("time s")).isGreaterThan(0.9);
+        assertThat(figures.get("warm-up s")).isEqualTo(1);
+        assertThat(figures.get("each produce request records")).isPositive();
+        assertThat(figures.get("each produce request thread switches")).isGreaterThan(1);
+    }
+
+    @Test
     void produceKeepsToARate() throws Exception {
         Map<String, Double> figures = bench("produce", "--records", "300", "--throughput", "200", "--warm-up", "0");
 
@@ -167,7 +184,8 @@ class BenchIT {
 
     @Test
     void partitionsAreMadeWrittenAndLeftAlone() throws Exception {
-        Map<String, Double> figures = bench("partitions", "--partitions", "5", "--rest", "1s", "--pids", pids());
+        Map<String, Double> figures =
+                bench("partitions", "--partitions", "5", "--topics", "2", "--rest", "1s", "--pids", pids());
 
         assertThat(figures.get("created and written s")).isGreaterThan(figures.get("created s"));
         assertThat(figures.get("at rest: CPU of the nodes cores")).isBetween(0.0, 64.0);
@@ -259,9 +277,9 @@ class BenchIT {
         StringWriter progress = new StringWriter();
 
         Comparison comparison = new CompareRun(
-                        new Stillborn(),
-                        new BarnabasSystem(Map.of("log.flush", "async"), false),
-                        new CompareRun.Settings(1, workloads, directory, COMPARED_PORTS.first(), false, true, Map.of()),
+                        List.of(new Stillborn(), new BarnabasSystem(Map.of("log.flush", "async"), false)),
+                        new CompareRun.Settings(
+                                1, workloads, WarmUp.NONE, directory, COMPARED_PORTS.first(), false, true, Map.of()),
                         new PrintWriter(progress))
                 .run(part -> {});
 
@@ -281,6 +299,36 @@ class BenchIT {
         assertThat(ProcessHandle.current().descendants())
                 .noneMatch(process -> process.info().commandLine().orElse("").contains(directory.toString()));
         assertThat(progress.toString()).contains("Barnabas, start: from nothing to serving");
+    }
+
+    @Test
+    void theFloorIsWarmedUpAndDoesOnlyTheWorkloadsThatItCan() throws Exception {
+        Path directory = Files.createDirectory(scratch.resolve("floor"));
+        List<Workload> workloads = Workload.parseAll(
+                List.of("end-to-end-100:keyed=true:partitions=3:batch=131072:warm-up=0", "failover"),
+                List.of(),
+                List.of(),
+                Map.of());
+        WarmUp first = WarmUp.fixed(Duration.ofSeconds(1));
+        StringWriter progress = new StringWriter();
+
+        Comparison comparison = new CompareRun(
+                        List.of(new Stillborn(), new FloorSystem(Duration.ofSeconds(1))),
+                        new CompareRun.Settings(
+                                1, workloads, first, directory, COMPARED_PORTS.first(), false, false, Map.of()),
+                        new PrintWriter(progress))
+                .run(part -> {});
+
+        assertThat(comparison.failures()).singleElement().asString().contains("Stillborn");
+        assertThat(comparison.workloads())
+                .containsExactly("warm-up", workloads.getFirst().name());
+        Map<String, Double> figures = comparison.runs().getLast().measurement().figures().stream()
+                .collect(Collectors.toMap(figure -> figure.name() + " " + figure.unit(), Figure::value));
+        assertThat(figures.get("received records")).isEqualTo(100);
+        assertThat(figures.get("each produce request KB allocated")).isPositive();
+        assertThat(comparison.notes()).anyMatch(note -> note.contains("with a growing file"));
+        assertThat(progress.toString()).startsWith("expected duration: ");
+        assertThat(directory).doesNotExist();
     }
 
     /** A system whose nodes end as soon as they begin. */

@@ -55,6 +55,33 @@ class ComparisonMarkdownTest {
     }
 
     @Test
+    void theFloorRangesAndNotesAreShownAndOnlyTheFairTotalOfPartitions() {
+        Figure throughput = Figure.high("throughput", "MB/s", 30).withParts(List.of(31.0, 25.0, 34.0));
+        Measurement produce = new Measurement("produce", Map.of(), List.of(throughput), List.of(), List.of());
+        Measurement partitions = new Measurement(
+                "partitions",
+                Map.of(),
+                List.of(Figure.low("created and written", "s", 4), Figure.plain("created", "s", 1)),
+                List.of(),
+                List.of());
+        List<Comparison.Run> runs = List.of(
+                new Comparison.Run(1, "Kafka", produce.noting(List.of(new Measurement.Note("still cold", "7 %")))),
+                new Comparison.Run(1, "Kafka", partitions),
+                new Comparison.Run(1, "Barnabas", produce),
+                run(Comparison.FLOOR, 60, 1));
+
+        assertThat(ComparisonMarkdown.replace(
+                        PAGE, new Comparison("Kafka", "Barnabas", Map.of(), runs, List.of()), List.of("barnabas")))
+                .contains(
+                        "| ratio | in single rounds | floor | ratio to the floor |",
+                        "| throughput, MB/s | 30.0 (25.0 to 34.0) | 30.0 (25.0 to 34.0) | 1.00 |  | 60.0 | 0.50 |",
+                        "| `partitions` | created and written, s | 4.00 | not measured |  |  |  |  |",
+                        "- In parentheses: the lowest and highest of the 10 s slices",
+                        "- Round 1, Kafka, still cold: `produce` (7 %).")
+                .doesNotContain("created, s");
+    }
+
+    @Test
     void aPageNeedsBothMarksInTheirOrder() {
         assertThat(ComparisonMarkdown.hasPlace(PAGE)).isTrue();
         assertThat(ComparisonMarkdown.hasPlace("# Benchmarks\n")).isFalse();

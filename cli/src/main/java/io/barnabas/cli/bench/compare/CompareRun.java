@@ -2,11 +2,13 @@ package io.barnabas.cli.bench.compare;
 
 import io.barnabas.cli.bench.load.BenchNodes;
 import io.barnabas.cli.bench.load.LimitBench;
+import io.barnabas.cli.bench.load.WarmUpLoad;
 import io.barnabas.cli.bench.rules.ComparePlan;
 import io.barnabas.cli.bench.rules.Comparison;
 import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Measurement;
 import io.barnabas.cli.bench.rules.NodeUsage;
+import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.local.FreePorts;
 import io.barnabas.cli.report.Numbers;
@@ -23,19 +25,23 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
-/** Runs two systems in turn, each with fresh nodes in every round, both with the same workloads in the same order. */
+/**
+ * Runs systems in turn, all with the same workloads in the same order. A system gets fresh nodes in every round; they are
+ * warmed up once, and stay for all workloads.
+ */
 public final class CompareRun {
 
     private static final int NODES = 3;
     private static final double NANOS = 1e9;
     private static final Duration DISK_TIME = Duration.ofSeconds(2);
+    private static final Duration LIMIT_TIME = Duration.ofSeconds(5);
 
-    private final ComparedSystem baseline;
-    private final ComparedSystem candidate;
+    private final List<ComparedSystem> systems;
     private final Settings settings;
     private final PrintWriter progress;
     private final List<Comparison.Run> runs = new ArrayList<>();
@@ -49,6 +55,7 @@ public final class CompareRun {
     /**
      * The settings of a comparison.
      *
+     * @param firstWarmUp the warm-up of fresh nodes, before that of the first workload
      * @param directory the directory for the nodes' data, deleted after each turn unless {@code keep}
      * @param port the first node's client port, or the next free one
      * @param limit whether the throughput of producers is also shown as a share of what the machine allows
@@ -57,15 +64,18 @@ public final class CompareRun {
     public record Settings(
             int rounds,
             List<Workload> workloads,
+            WarmUp firstWarmUp,
             Path directory,
             int port,
             boolean keep,
             boolean limit,
             Map<String, String> shown) {}
 
-    public CompareRun(ComparedSystem baseline, ComparedSystem candidate, Settings settings, PrintWriter progress) {
-        this.baseline = baseline;
-        this.candidate = candidate;
+    /** @param systems the baseline, the candidate, and optionally the floor */
+    public CompareRun(List<ComparedSystem> systems, Settings settings, PrintWriter progress) {
+        this.systems = systems.stream()
+                .filter(system -> !workloadsOf(system, settings).isEmpty())
+                .toList();
         this.settings = settings;
         this.progress = progress;
     }
@@ -78,17 +88,18 @@ public final class CompareRun {
     public Comparison run(Consumer<Comparison> afterEach) {
         Thread atExit = new Thread(this::breakOff, "bench-cleanup");
         Runtime.getRuntime().addShutdownHook(atExit);
+        sayDuration();
         if (settings.limit()) {
             measureLimits();
         }
-        for (ComparePlan.Turn turn : ComparePlan.turns(settings.rounds(), List.of(baseline.name(), candidate.name()))) {
+        List<String> names = systems.stream().map(ComparedSystem::name).toList();
+        for (ComparePlan.Turn turn : ComparePlan.turns(settings.rounds(), names)) {
             if (isBrokenOff()) {
                 // The shutdown hook runs, and cleans up.
                 return comparison();
             }
-            ComparedSystem system = turn.system().equals(baseline.name()) ? baseline : candidate;
             try {
-                turn(turn, system, afterEach);
+                turn(turn, systems.get(names.indexOf(turn.system())), afterEach);
             } catch (CommandFailedException | KafkaException e) {
                 failed(turn, "the nodes", e);
             }
@@ -100,11 +111,31 @@ public final class CompareRun {
         return comparison();
     }
 
+    private static List<Workload> workloadsOf(ComparedSystem system, Settings settings) {
+        return settings.workloads().stream()
+                .flatMap(workload -> system.adapt(workload).stream())
+                .toList();
+    }
+
+    private void sayDuration() {
+        ComparePlan.Estimate round = systems.stream()
+                .map(system ->
+                        ComparePlan.estimate(system.adapt(settings.firstWarmUp()), workloadsOf(system, settings)))
+                .reduce(ComparePlan.Estimate.ZERO, ComparePlan.Estimate::plus);
+        progress.printf(
+                Locale.ROOT,
+                "expected duration: %d to %d minutes, depending on how soon the nodes are warm%n",
+                round.shortest().multipliedBy(settings.rounds()).toMinutes(),
+                round.longest().multipliedBy(settings.rounds()).toMinutes() + 1);
+        progress.flush();
+    }
+
     private void measureLimits() {
         LimitBench machine = new LimitBench(settings.directory(), DISK_TIME);
         for (Workload workload : settings.workloads()) {
             if (workload.kind() == Workload.Kind.PRODUCE) {
-                double limit = machine.throughput(WorkloadRun.producers(workload), workload.integer("partitions"));
+                double limit = machine.throughput(
+                        WorkloadRun.producers(workload.shortenedTo(LIMIT_TIME)), workload.integer("partitions"));
                 limits.put(workload.name(), limit);
                 progress.println(workload.name() + ": this machine allows " + Numbers.text(limit) + " MB/s");
                 progress.flush();
@@ -130,17 +161,16 @@ public final class CompareRun {
         }
     }
 
-    private synchronized ComparedCluster open(ComparedSystem.Layout layout, List<Integer> ports) {
+    private synchronized ComparedCluster open(ComparedCluster cluster) {
         if (brokenOff) {
             throw new CommandFailedException("interrupted");
         }
-        ComparedCluster cluster = new ComparedCluster(layout, ports);
         running = Optional.of(cluster);
         return cluster;
     }
 
     private Comparison comparison() {
-        return new Comparison(baseline.name(), candidate.name(), settings.shown(), runs, failures);
+        return new Comparison(systems.get(0).name(), systems.get(1).name(), settings.shown(), runs, failures);
     }
 
     private void turn(ComparePlan.Turn turn, ComparedSystem system, Consumer<Comparison> afterEach) {
@@ -153,22 +183,56 @@ public final class CompareRun {
         long begun = System.nanoTime();
         ComparedSystem.Layout layout = system.layOut(directory, ports);
         long formatted = System.nanoTime();
-        try (ComparedCluster cluster = open(layout, ports)) {
+        try (ComparedCluster cluster = open(new ComparedCluster(layout, NODES, system.brokerPorts(ports), directory))) {
             cluster.start();
             Measurement start = start(begun, formatted, System.nanoTime(), cluster.nodes());
-            WorkloadRun run = new WorkloadRun(cluster);
-            for (Workload workload : settings.workloads()) {
-                try {
-                    add(turn, workload.kind() == Workload.Kind.START ? start : run.run(workload));
-                } catch (CommandFailedException | KafkaException e) {
-                    failed(turn, workload.name(), e);
+            WorkloadRun run = new WorkloadRun(system, cluster);
+            DataDirectory data = new DataDirectory(directory);
+            boolean needsWarmUp = !settings.firstWarmUp().isNone();
+            for (Workload workload : workloadsOf(system, settings)) {
+                if (workload.kind() == Workload.Kind.START) {
+                    add(turn, start);
+                    save(afterEach);
+                    continue;
                 }
-                afterEach.accept(comparison());
+                if (needsWarmUp) {
+                    measure(
+                            turn,
+                            WarmUpLoad.NAME,
+                            () -> run.warmUp(system.adapt(settings.firstWarmUp())),
+                            data,
+                            afterEach);
+                    needsWarmUp = false;
+                }
+                measure(turn, workload.name(), () -> run.run(workload), data, afterEach);
             }
         } finally {
             if (!settings.keep()) {
                 FileTree.delete(directory);
             }
+        }
+    }
+
+    private void measure(
+            ComparePlan.Turn turn,
+            String name,
+            Supplier<Measurement> measurement,
+            DataDirectory data,
+            Consumer<Comparison> afterEach) {
+        DataDirectory.Size before = data.size();
+        try {
+            add(turn, measurement.get());
+        } catch (CommandFailedException | KafkaException e) {
+            failed(turn, name, e);
+        }
+        save(afterEach);
+        data.awaitDeletion(before);
+    }
+
+    /** Holds the lock of {@link #breakOff}, so that this process does not end in the middle of writing a report. */
+    private synchronized void save(Consumer<Comparison> afterEach) {
+        if (!brokenOff) {
+            afterEach.accept(comparison());
         }
     }
 
@@ -191,6 +255,12 @@ public final class CompareRun {
         say(
                 turn,
                 measurement.workload() + ": " + first.name() + " " + Numbers.text(first.value()) + " " + first.unit());
+        measurement
+                .notes()
+                .forEach(note -> say(
+                        turn,
+                        measurement.workload() + ": " + note.text()
+                                + (note.detail().isEmpty() ? "" : " (" + note.detail() + ")")));
     }
 
     private void failed(ComparePlan.Turn turn, String what, Exception failure) {

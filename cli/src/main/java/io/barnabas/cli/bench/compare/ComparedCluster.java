@@ -9,6 +9,7 @@ import io.barnabas.cli.local.NodeWait;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.ProgressWait;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +33,23 @@ final class ComparedCluster implements FailoverBench.NodeFaults, RestartBench.Al
     private static final String FIRST_TOPIC = "bench-first";
 
     private final ComparedSystem.Layout layout;
+    private final int size;
     private final List<Integer> ports;
+    private final Path directory;
     private final Map<Integer, NodeProcess> processes = new TreeMap<>();
     private boolean closed;
 
-    /** Creates a cluster whose nodes are not started yet. */
-    ComparedCluster(ComparedSystem.Layout layout, List<Integer> ports) {
+    /**
+     * Creates a cluster whose nodes are not started yet.
+     *
+     * @param size the number of nodes
+     * @param ports the ports of those that serve clients
+     */
+    ComparedCluster(ComparedSystem.Layout layout, int size, List<Integer> ports, Path directory) {
         this.layout = layout;
+        this.size = size;
         this.ports = ports;
+        this.directory = directory;
     }
 
     ClusterClient client() {
@@ -49,14 +59,14 @@ final class ComparedCluster implements FailoverBench.NodeFaults, RestartBench.Al
 
     @Override
     public synchronized BenchNodes nodes() {
-        return new BenchNodes(
-                processes.values().stream().map(node -> node.handle().pid()).toList());
+        return BenchNodes.started(
+                processes.values().stream().map(node -> node.handle().pid()).toList(), directory);
     }
 
     /** Starts all nodes and waits until each knows all others and a topic with a replica on each has a leader. */
     void start() {
         List<NodeProcess> all =
-                IntStream.rangeClosed(1, ports.size()).mapToObj(this::launch).toList();
+                IntStream.rangeClosed(1, size).mapToObj(this::launch).toList();
         Admin admin = client().admin();
         try {
             new NodeWait(TIMEOUT).until(() -> knowsAll(admin) && hasLeader(admin) ? List.of() : all);
@@ -117,6 +127,39 @@ final class ComparedCluster implements FailoverBench.NodeFaults, RestartBench.Al
     @Override
     public void restart(int node) {
         new NodeWait(TIMEOUT).untilListening(List.of(launch(node)));
+    }
+
+    /** Returns faults that stop a node as a machine does that hangs or is cut off: its connections stay open and silent. */
+    FailoverBench.NodeFaults freezing() {
+        return new FailoverBench.NodeFaults() {
+            @Override
+            public void kill(int node) {
+                signal("STOP", node);
+            }
+
+            @Override
+            public void restart(int node) {
+                signal("CONT", node);
+            }
+        };
+    }
+
+    private synchronized void signal(String name, int node) {
+        NodeProcess process = Objects.requireNonNull(processes.get(node));
+        // The shell's own kill is there also where no such program is installed.
+        String command = "kill -" + name + " " + process.handle().pid();
+        try {
+            if (!process.isRunning()
+                    || NodeProcess.launch(List.of("sh", "-c", command), Map.of(), process.log())
+                                    .waitFor()
+                            != 0) {
+                throw new CommandFailedException(
+                        "cannot send SIG" + name + " to node " + node + "; see " + process.log());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailedException("interrupted", e);
+        }
     }
 
     @Override

@@ -1,8 +1,13 @@
 package io.barnabas.cli.bench.compare;
 
+import io.barnabas.cli.bench.rules.Measurement;
+import io.barnabas.cli.bench.rules.WarmUp;
+import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.local.NodeProcess;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** A system that can be compared: it sets up nodes, and starts them. */
 public interface ComparedSystem {
@@ -17,6 +22,31 @@ public interface ComparedSystem {
      * @param ports the nodes' client ports on the loopback
      */
     Layout layOut(Path directory, List<Integer> ports);
+
+    /** Returns the ports of the nodes that serve clients. */
+    default List<Integer> brokerPorts(List<Integer> ports) {
+        return ports;
+    }
+
+    /** Returns the workload as this system runs it; empty if it cannot. */
+    default Optional<Workload> adapt(Workload workload) {
+        return Optional.of(workload);
+    }
+
+    /** Returns the first warm-up as this system needs it. */
+    default WarmUp adapt(WarmUp first) {
+        return first;
+    }
+
+    /** Returns the configuration of a workload's topic. */
+    default Map<String, String> topicConfig(Workload workload) {
+        return Map.of();
+    }
+
+    /** Returns what a report must say about how this system runs a workload. */
+    default List<Measurement.Note> notes(Workload workload) {
+        return List.of();
+    }
 
     /** Nodes that are set up and can be started. */
     @FunctionalInterface

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 
 /**
  * Runs nodes of Apache Kafka, each broker and KRaft controller in one, with default settings but for the replication
- * factors.
+ * factors, and for deleting the files of a deleted topic at once instead of during the next workload.
  */
 public final class KafkaSystem implements ComparedSystem {
 
@@ -127,6 +127,8 @@ public final class KafkaSystem implements ComparedSystem {
                 offsets.topic.replication.factor=3
                 transaction.state.log.replication.factor=3
                 share.coordinator.state.topic.replication.factor=3
+                log.initial.task.delay.ms=1000
+                log.segment.delete.delay.ms=200
                 """.formatted(
                                 node,
                                 tls ? "SSL" : "PLAINTEXT",

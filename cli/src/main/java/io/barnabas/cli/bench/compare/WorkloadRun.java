@@ -7,28 +7,38 @@ import io.barnabas.cli.bench.load.FailoverBench;
 import io.barnabas.cli.bench.load.MixedBench;
 import io.barnabas.cli.bench.load.PartitionsBench;
 import io.barnabas.cli.bench.load.ProduceBench;
+import io.barnabas.cli.bench.load.ProducerSettings;
 import io.barnabas.cli.bench.load.QueueBench;
 import io.barnabas.cli.bench.load.RestartBench;
 import io.barnabas.cli.bench.load.StampedLoad;
 import io.barnabas.cli.bench.load.StreamsBench;
 import io.barnabas.cli.bench.load.TransactionsBench;
+import io.barnabas.cli.bench.load.WarmUpLoad;
 import io.barnabas.cli.bench.rules.Measurement;
+import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.bench.rules.Workload;
 import io.barnabas.cli.shared.ClusterClient;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Runs workloads on a cluster, each with topics and clients of its own. */
 final class WorkloadRun {
 
     private static final short REPLICAS = 3;
 
+    private final ComparedSystem system;
     private final ComparedCluster cluster;
     private final ClusterClient client;
 
-    WorkloadRun(ComparedCluster cluster) {
+    WorkloadRun(ComparedSystem system, ComparedCluster cluster) {
+        this.system = system;
         this.cluster = cluster;
         this.client = cluster.client();
+    }
+
+    Measurement warmUp(WarmUp warmUp) {
+        return WarmUpLoad.run(client, cluster.nodes(), REPLICAS, warmUp);
     }
 
     /** Runs a workload of any kind but {@link Workload.Kind#START}, which is past. */
@@ -46,25 +56,28 @@ final class WorkloadRun {
             case QUEUE -> queue(workload);
             case STREAMS -> streams(workload);
         };
-        return measurement.named(workload.name());
+        return measurement.named(workload.name()).noting(system.notes(workload));
     }
 
     private BenchTopic topic(Workload workload) {
-        return new BenchTopic(client, workload.integer("partitions"), REPLICAS);
+        return new BenchTopic(client, workload.integer("partitions"), REPLICAS, system.topicConfig(workload));
     }
 
     /** Returns the producers of a workload of the kind {@link Workload.Kind#PRODUCE}. */
     static ProduceBench.Settings producers(Workload workload) {
         return new ProduceBench.Settings(
                 (long) workload.number("records"),
+                workload.seconds("seconds"),
                 workload.integer("size"),
+                workload.is("keyed"),
                 workload.number("rate"),
                 workload.integer("producers"),
-                Duration.ofSeconds(workload.integer("warm-up")),
-                workload.text("acks"),
-                workload.integer("batch"),
-                workload.integer("linger"),
-                workload.text("codec"));
+                workload.warmUp(),
+                new ProducerSettings(
+                        workload.text("acks"),
+                        workload.integer("batch"),
+                        workload.integer("linger"),
+                        workload.text("codec")));
     }
 
     private Measurement produce(Workload workload) {
@@ -75,19 +88,21 @@ final class WorkloadRun {
 
     private Measurement endToEnd(Workload workload) {
         try (BenchTopic topic = topic(workload)) {
-            StampedLoad.Settings load = load(workload, 1, workload.number("rate"))
-                    .gathering(workload.integer("linger"), workload.integer("batch"));
+            StampedLoad.Settings load = new StampedLoad.Settings(
+                    1,
+                    workload.number("rate"),
+                    workload.integer("size"),
+                    workload.is("keyed"),
+                    workload.warmUp(),
+                    workload.seconds("seconds"),
+                    ProducerSettings.batching(workload.integer("batch"), workload.integer("linger")));
             return new EndToEndBench(client, topic, cluster.nodes(), load).run();
         }
     }
 
     private static StampedLoad.Settings load(Workload workload, int producers, double rate) {
         return new StampedLoad.Settings(
-                producers,
-                rate,
-                workload.integer("size"),
-                Duration.ofSeconds(workload.integer("warm-up")),
-                Duration.ofSeconds(workload.integer("seconds")));
+                producers, rate, workload.integer("size"), workload.warmUp(), workload.seconds("seconds"));
     }
 
     private Measurement scan(Workload workload) {
@@ -116,13 +131,14 @@ final class WorkloadRun {
     private Measurement failover(Workload workload) {
         return new FailoverBench(
                         client,
-                        cluster,
+                        workload.text("fault").equals("freeze") ? cluster.freezing() : cluster,
                         new FailoverBench.Settings(
                                 FailoverBench.Victim.valueOf(
                                         workload.text("victim").toUpperCase(Locale.ROOT)),
                                 workload.integer("kills"),
                                 Duration.ofMillis(workload.integer("interval")),
-                                Duration.ofSeconds(workload.integer("calm"))))
+                                workload.seconds("calm"),
+                                Duration.ofMillis(workload.integer("timeout"))))
                 .run();
     }
 
@@ -130,21 +146,28 @@ final class WorkloadRun {
         return new PartitionsBench(
                         client,
                         cluster.nodes(),
-                        workload.integer("partitions"),
-                        REPLICAS,
-                        Duration.ofSeconds(workload.integer("rest")))
+                        new PartitionsBench.Settings(
+                                workload.integer("partitions"),
+                                workload.integer("topics"),
+                                REPLICAS,
+                                workload.seconds("rest"),
+                                Optional.empty(),
+                                false))
                 .run();
     }
 
     private Measurement transactions(Workload workload) {
         try (BenchTopic topic = topic(workload)) {
-            StampedLoad.Settings asked = load(workload, workload.integer("producers"), 1);
             return new TransactionsBench(
                             client,
                             topic,
                             cluster.nodes(),
                             new TransactionsBench.Settings(
-                                    asked.producers(), asked.recordSize(), asked.warmUp(), asked.time()))
+                                    workload.integer("producers"),
+                                    workload.number("rate"),
+                                    workload.integer("size"),
+                                    workload.seconds("warm-up"),
+                                    workload.seconds("seconds")))
                     .run();
         }
     }
@@ -161,7 +184,7 @@ final class WorkloadRun {
                                     workload.integer("records"),
                                     timed.recordSize(),
                                     timed.perSecond(),
-                                    timed.warmUp(),
+                                    timed.warmUp().minimum(),
                                     timed.time()))
                     .run();
         }

@@ -2,6 +2,7 @@ package io.barnabas.cli.bench.load;
 
 import io.barnabas.cli.bench.rules.Latencies;
 import io.barnabas.cli.bench.rules.Rates;
+import io.barnabas.cli.bench.rules.Slices;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import java.util.Collection;
@@ -11,7 +12,7 @@ import java.util.Optional;
 final class Acknowledgements implements BenchSender.Listener {
 
     private final long begun;
-    private final Latencies latencies = new Latencies();
+    private final Slices latencies = new Slices();
     private final Rates rates = new Rates();
     private long failed;
     private Optional<Exception> firstFailure = Optional.empty();
@@ -40,7 +41,7 @@ final class Acknowledgements implements BenchSender.Listener {
 
     @Override
     public synchronized void acknowledged(long dueNanos, long nowNanos, int size) {
-        latencies.record(nowNanos - dueNanos);
+        latencies.record(nowNanos - begun, nowNanos - dueNanos);
         rates.add(nowNanos - begun, size);
     }
 
@@ -50,7 +51,7 @@ final class Acknowledgements implements BenchSender.Listener {
         firstFailure = firstFailure.or(() -> Optional.of(failure));
     }
 
-    private void requireNoneFailed() {
+    synchronized void requireNoneFailed() {
         firstFailure.ifPresent(failure -> {
             throw new CommandFailedException(
                     failed + " of " + (failed + rates.records()) + " records were not acknowledged: "
@@ -60,6 +61,10 @@ final class Acknowledgements implements BenchSender.Listener {
     }
 
     Latencies latencies() {
+        return latencies.all();
+    }
+
+    Slices slices() {
         return latencies;
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.cli.bench.load;
 
+import io.barnabas.cli.bench.rules.Allocations;
 import io.barnabas.cli.bench.rules.NodeUsage;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
@@ -7,7 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -15,6 +19,7 @@ import picocli.CommandLine.Option;
 public final class BenchNodes {
 
     private static final double NANOS = 1e9;
+    private static final long MIN_FREE_BYTES = 3_000_000_000L;
 
     @Option(
             names = "--pids",
@@ -23,6 +28,12 @@ public final class BenchNodes {
             description = "The nodes' processes on this machine, to tell their processor time, memory and threads.")
     private List<Long> pids = List.of();
 
+    /** The directory of the nodes' data, if this process has started them. */
+    private Optional<Path> directory = Optional.empty();
+
+    /** The last usage of each thread that was seen, so that the sums do not fall when a thread ends. */
+    private final Map<Path, NodeUsage> threads = new HashMap<>();
+
     /** Creates options for a command line to fill in. */
     BenchNodes() {}
 
@@ -30,39 +41,67 @@ public final class BenchNodes {
         this.pids = List.copyOf(pids);
     }
 
+    /** Returns nodes that this process has started: they are JVMs, and their data are in that directory. */
+    public static BenchNodes started(List<Long> pids, Path directory) {
+        BenchNodes nodes = new BenchNodes(pids);
+        nodes.directory = Optional.of(directory);
+        return nodes;
+    }
+
+    /** Whether more can be written without filling the nodes' disk; true if that is not known. */
+    boolean hasDiskSpace() {
+        return directory
+                .map(data -> data.toFile().getUsableSpace() > MIN_FREE_BYTES)
+                .orElse(true);
+    }
+
+    /** Returns nothing for processes that a user has named: {@code jcmd} sends a signal that may end other programs. */
+    Optional<Allocations> allocations() {
+        return directory.isPresent() ? ThreadDumps.allocations(pids) : Optional.empty();
+    }
+
     public boolean areKnown() {
         return !pids.isEmpty();
     }
 
     /** Returns the resources that all nodes together use now. */
-    public NodeUsage usage() {
-        return pids.stream().map(BenchNodes::usage).reduce(NodeUsage.NONE, NodeUsage::plus);
+    public synchronized NodeUsage usage() {
+        NodeUsage processes = pids.stream().map(this::read).reduce(NodeUsage.NONE, NodeUsage::plus);
+        return threads.values().stream().reduce(processes, NodeUsage::plus);
     }
 
-    private static NodeUsage usage(long pid) {
+    /** Returns only the CPU time of all nodes, which is cheap enough to read during a measurement. */
+    double cpuSeconds() {
+        return pids.stream().mapToDouble(BenchNodes::cpuSeconds).sum();
+    }
+
+    private static double cpuSeconds(long pid) {
         Duration cpu = ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
                 .orElseThrow(() -> new CommandFailedException("no process " + pid + " runs here; see --pids"));
+        return cpu.toNanos() / NANOS;
+    }
+
+    private NodeUsage read(long pid) {
+        double cpu = cpuSeconds(pid);
         Path process = Path.of("/proc", Long.toString(pid));
-        try (Stream<Path> threads = Files.list(process.resolve("task"))) {
-            NodeUsage usage = NodeUsage.of(cpu.toNanos() / NANOS, Files.readString(process.resolve("status")));
-            for (Path thread : (Iterable<Path>) threads::iterator) {
-                usage = withThread(usage, thread);
-            }
-            return usage;
+        try (Stream<Path> running = Files.list(process.resolve("task"))) {
+            running.forEach(this::readThread);
+            return NodeUsage.of(cpu, Files.readString(process.resolve("status")));
         } catch (IOException e) {
             throw new CommandFailedException(
                     "cannot read /proc/" + pid + "/status, which --pids needs: " + Failures.line(e), e);
         }
     }
 
-    private static NodeUsage withThread(NodeUsage usage, Path thread) {
+    private void readThread(Path thread) {
         try {
-            return usage.withThread(
-                    Files.readString(thread.resolve("status")), Files.readString(thread.resolve("schedstat")));
+            threads.put(
+                    thread,
+                    NodeUsage.NONE.withThread(
+                            Files.readString(thread.resolve("status")), Files.readString(thread.resolve("schedstat"))));
         } catch (IOException e) {
-            // The thread has ended meanwhile.
-            return usage;
+            // The thread has ended meanwhile, and keeps its last usage.
         }
     }
 }

@@ -59,7 +59,17 @@ final class BenchSender implements AutoCloseable {
         producer.flush();
     }
 
-    private static long await(long due) {
+    /** Returns the number of requests so far. All but a few at the start are produce requests. */
+    long requests() {
+        return producer.metrics().entrySet().stream()
+                .filter(metric -> metric.getKey().group().equals("producer-metrics")
+                        && metric.getKey().name().equals("request-total"))
+                .mapToLong(metric -> ((Number) metric.getValue().metricValue()).longValue())
+                .sum();
+    }
+
+    /** Waits until that {@link System#nanoTime}, and returns it. */
+    static long await(long due) {
         for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }

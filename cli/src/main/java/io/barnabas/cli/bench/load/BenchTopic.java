@@ -3,11 +3,17 @@ package io.barnabas.cli.bench.load;
 import io.barnabas.cli.shared.ClusterClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
 
-/** A topic for one measurement; deleted when closed, unless it existed before or the user named it. */
+/**
+ * A topic for one measurement. All its leaders serve when it is returned. It is deleted when closed, unless it existed before
+ * or the user named it.
+ */
 public final class BenchTopic implements AutoCloseable {
 
     /** Stands for the default replication factor of the cluster. */
@@ -22,8 +28,24 @@ public final class BenchTopic implements AutoCloseable {
     private final boolean kept;
 
     public BenchTopic(ClusterClient cluster, int partitions, short replicationFactor) {
-        this(cluster, "bench-" + UUID.randomUUID(), partitions, false);
-        create(replicationFactor);
+        this(cluster, partitions, replicationFactor, Map.of());
+    }
+
+    public BenchTopic(ClusterClient cluster, int partitions, short replicationFactor, Map<String, String> config) {
+        this(cluster, newName(), partitions, false);
+        create(replicationFactor, config);
+        Leaders.await(cluster, all());
+    }
+
+    /** Creates a topic without waiting for its leaders, for a caller that waits for those of several topics at once. */
+    static BenchTopic requested(ClusterClient cluster, int partitions, short replicationFactor, boolean kept) {
+        BenchTopic topic = new BenchTopic(cluster, newName(), partitions, kept);
+        topic.create(replicationFactor, Map.of());
+        return topic;
+    }
+
+    private static String newName() {
+        return "bench-" + UUID.randomUUID();
     }
 
     /** Creates another topic with as many partitions. */
@@ -47,19 +69,15 @@ public final class BenchTopic implements AutoCloseable {
             }
         }
         BenchTopic topic = new BenchTopic(cluster, name, partitions, true);
-        topic.create(replicationFactor);
+        topic.create(replicationFactor, Map.of());
+        Leaders.await(cluster, topic.all());
         return topic;
     }
 
-    /** Returns a topic that is there, as its caller knows. */
-    static BenchTopic present(ClusterClient cluster, String name, int partitions) {
-        return new BenchTopic(cluster, name, partitions, true);
-    }
-
-    private void create(short replicationFactor) {
+    private void create(short replicationFactor, Map<String, String> config) {
         try (Admin admin = cluster.adminWithTimeout(TIMEOUT)) {
             cluster.get(
-                    admin.createTopics(List.of(new NewTopic(name, partitions, replicationFactor)))
+                    admin.createTopics(List.of(new NewTopic(name, partitions, replicationFactor).configs(config)))
                             .all(),
                     TIMEOUT);
         }
@@ -71,6 +89,12 @@ public final class BenchTopic implements AutoCloseable {
 
     int partitions() {
         return partitions;
+    }
+
+    List<TopicPartition> all() {
+        return IntStream.range(0, partitions)
+                .mapToObj(partition -> new TopicPartition(name, partition))
+                .toList();
     }
 
     @Override

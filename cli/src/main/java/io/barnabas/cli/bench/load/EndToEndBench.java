@@ -2,7 +2,6 @@ package io.barnabas.cli.bench.load;
 
 import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Measurement;
-import io.barnabas.cli.bench.rules.NodeUsage;
 import io.barnabas.cli.shared.ClusterClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,23 +22,21 @@ public final class EndToEndBench {
     }
 
     public Measurement run() {
-        NodeUsage before = nodes.usage();
-        StampedLoad.Outcome outcome = new StampedLoad(cluster, topic, settings).run();
-        List<Figure> figures = new ArrayList<>(outcome.received().latencies().figures("end to end"));
-        figures.addAll(outcome.sent().latencies().figures("acknowledgement"));
-        figures.add(Figure.plain(
-                "received", "records", outcome.received().latencies().count()));
-        figures.add(Figure.low("received twice", "records", outcome.received().duplicates()));
-        if (nodes.areKnown()) {
-            figures.addAll(nodes.usage().since(before));
-        }
-        return new Measurement(
-                "end-to-end",
-                settings.shown(topic),
-                figures,
-                List.of(
-                        outcome.received().latencies().curve("end to end"),
-                        outcome.sent().latencies().curve("acknowledgement")),
-                List.of(outcome.received().rates().megabytes("received")));
+        StampedLoad.Outcome outcome = new StampedLoad(cluster, topic, nodes, settings).run();
+        StampReader.Received received = outcome.received();
+        List<Figure> figures = new ArrayList<>(received.latencies().figures("end to end", settings.time()));
+        figures.addAll(outcome.sent().slices().figures("acknowledgement", settings.time()));
+        figures.add(Figure.plain("received", "records", received.rates().records()));
+        figures.add(Figure.low("received twice", "records", received.duplicates()));
+        figures.addAll(outcome.cost());
+        return outcome.warmUp()
+                .addTo(new Measurement(
+                        "end-to-end",
+                        settings.shown(topic),
+                        figures,
+                        List.of(
+                                received.latencies().all().curve("end to end"),
+                                outcome.sent().latencies().curve("acknowledgement")),
+                        List.of(received.rates().megabytes("received"))));
     }
 }

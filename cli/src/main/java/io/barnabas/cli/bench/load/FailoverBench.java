@@ -19,10 +19,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/** Measures how long nothing is acknowledged after the leader or coordinator is killed, again and again. */
+/** Measures how long nothing is acknowledged after the leader or coordinator is killed or frozen, again and again. */
 public final class FailoverBench {
 
     private static final ProgressWait TIMEOUT = new ProgressWait(Duration.ofMinutes(3), report -> {});
@@ -60,8 +61,9 @@ public final class FailoverBench {
      * @param kills the number of nodes to kill, one after the other
      * @param interval the time between two records of the probe
      * @param calm how long all replicas have been in sync before a kill, and how long to watch after it
+     * @param requestTimeout the producer's {@code request.timeout.ms}, after which it gives up on a silent node
      */
-    public record Settings(Victim victim, int kills, Duration interval, Duration calm) {}
+    public record Settings(Victim victim, int kills, Duration interval, Duration calm, Duration requestTimeout) {}
 
     public FailoverBench(ClusterClient cluster, NodeFaults faults, Settings settings) {
         this.cluster = cluster;
@@ -102,14 +104,17 @@ public final class FailoverBench {
         shown.put("killed", "the " + settings.victim());
         shown.put("kills", Integer.toString(settings.kills()));
         shown.put("a record each", settings.interval().toMillis() + " ms");
+        shown.put("request timeout", settings.requestTimeout().toMillis() + " ms");
         return new Measurement(
                 "failover",
                 shown,
                 List.of(
-                        Figure.low("longest silence p50", "ms", kills.percentile(50)),
+                        Figure.low("longest silence p50", "ms", kills.percentile(50))
+                                .withParts(afterKill),
                         Figure.low("longest silence p99", "ms", kills.percentile(99)),
                         Figure.low("longest silence max", "ms", kills.highest()),
-                        Figure.low("silence while a node comes back p50", "ms", restarts.percentile(50)),
+                        Figure.low("silence while a node comes back p50", "ms", restarts.percentile(50))
+                                .withParts(afterRestart),
                         Figure.low("silence while a node comes back max", "ms", restarts.highest()),
                         Figure.plain("acknowledged", "records", counts.acknowledged()),
                         Figure.low("not acknowledged", "records", counts.failed())),
@@ -138,19 +143,21 @@ public final class FailoverBench {
     }
 
     private SilenceProbe.Load load(BenchTopic topic) {
+        Map<String, Object> config = Map.of(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, (int)
+                settings.requestTimeout().toMillis());
         return switch (settings.victim()) {
-            case LEADER -> new SteadyRecords(cluster, topic, settings.interval(), DELIVERY);
-            case COORDINATOR -> new TransactionSender(cluster, topic, RECORD_SIZE, DELIVERY);
+            case LEADER -> new SteadyRecords(cluster, topic, settings.interval(), DELIVERY, config);
+            case COORDINATOR -> new TransactionSender(cluster, topic, RECORD_SIZE, DELIVERY, config);
         };
     }
 
     /** Kills and restarts nodes. */
     public interface NodeFaults {
 
-        /** Kills a node at once, as {@code kill -9} does. */
+        /** Takes a node away at once, as {@code kill -9} or {@code kill -STOP} does. */
         void kill(int node);
 
-        /** Starts a node that was killed; does not wait until it serves. */
+        /** Brings that node back; does not wait until it serves. */
         void restart(int node);
     }
 }

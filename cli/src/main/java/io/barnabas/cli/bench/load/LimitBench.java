@@ -1,8 +1,14 @@
 package io.barnabas.cli.bench.load;
 
+import io.barnabas.cli.bench.floor.FloorBroker;
+import io.barnabas.cli.bench.floor.TopicOptions;
 import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Measurement;
+import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Failures;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +53,7 @@ public final class LimitBench {
      */
     public double throughput(ProduceBench.Settings producers, int partitions) {
         double sent = sent(producers, partitions);
-        return producers.compression().equals("none")
+        return producers.producer().compression().equals("none")
                 ? Math.min(sent, new DiskLimit(directory, time).throughput())
                 : sent;
     }
@@ -56,18 +62,20 @@ public final class LimitBench {
         return Figure.high(
                 String.format(Locale.ROOT, "producer: records of %,d B, nothing kept", recordSize),
                 "MB/s",
-                sent(new ProduceBench.Settings(records, recordSize, -1, 1, time, "all", 16_384, 5, "none"), 1));
+                sent(ProduceBench.Settings.flatOut(records, recordSize).with(WarmUp.fixed(time)), 1));
     }
 
     private static double sent(ProduceBench.Settings producers, int partitions) {
-        try (SinkBroker sink = new SinkBroker(partitions)) {
+        try (FloorBroker sink = FloorBroker.withoutFiles()) {
             ClusterClient client = new ClusterClient(sink.address());
-            BenchTopic topic = BenchTopic.present(client, SinkBroker.TOPIC, partitions);
+            BenchTopic topic = new BenchTopic(client, partitions, (short) 1, new TopicOptions(0, false).config());
             return new ProduceBench(client, topic, new BenchNodes(List.of()), producers)
                     .run()
                     .figures()
                     .getFirst()
                     .value();
+        } catch (IOException e) {
+            throw new CommandFailedException("cannot run a broker on the loopback: " + Failures.line(e), e);
         }
     }
 }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Measurement;
-import io.barnabas.cli.bench.rules.NodeUsage;
 import io.barnabas.cli.bench.rules.Rates;
 import io.barnabas.cli.shared.ClusterClient;
 import java.time.Duration;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -48,27 +46,24 @@ public final class MixedBench {
         AtomicBoolean over = new AtomicBoolean();
         AtomicReference<StampedLoad.Outcome> live = new AtomicReference<>();
         AtomicReference<CatchUp> catchUp = new AtomicReference<>();
-        NodeUsage before = nodes.usage();
         Callable<Boolean> reading = () -> {
             catchUp.set(catchUp(over));
             return true;
         };
         Callable<Boolean> sending = () -> {
             try {
-                live.set(new StampedLoad(cluster, topic, settings).run());
+                live.set(new StampedLoad(cluster, topic, nodes, settings).run());
             } finally {
                 over.set(true);
             }
             return true;
         };
         Parallel.run(List.of(reading, sending));
-        return measurement(requireNonNull(live.get()), requireNonNull(catchUp.get()), before);
+        return measurement(requireNonNull(live.get()), requireNonNull(catchUp.get()));
     }
 
     private CatchUp catchUp(AtomicBoolean over) {
-        List<TopicPartition> all = IntStream.range(0, topic.partitions())
-                .mapToObj(partition -> new TopicPartition(topic.name(), partition))
-                .toList();
+        List<TopicPartition> all = topic.all();
         Rates rates = new Rates();
         long begun = System.nanoTime();
         try (Consumer<byte[], byte[]> consumer = cluster.consumer()) {
@@ -90,23 +85,22 @@ public final class MixedBench {
         return new CatchUp(rates, System.nanoTime() - begun);
     }
 
-    private Measurement measurement(StampedLoad.Outcome live, CatchUp catchUp, NodeUsage before) {
-        List<Figure> figures = new ArrayList<>(live.sent().latencies().figures("acknowledgement"));
-        figures.addAll(live.received().latencies().figures("end to end"));
+    private Measurement measurement(StampedLoad.Outcome live, CatchUp catchUp) {
+        List<Figure> figures = new ArrayList<>(live.sent().slices().figures("acknowledgement", settings.time()));
+        figures.addAll(live.received().latencies().figures("end to end", settings.time()));
         figures.addAll(catchUp.rates().figures(catchUp.nanos()));
         figures.add(Figure.low("received twice", "records", live.received().duplicates()));
-        if (nodes.areKnown()) {
-            figures.addAll(nodes.usage().since(before));
-        }
-        return new Measurement(
-                "mixed",
-                settings.shown(topic),
-                figures,
-                List.of(
-                        live.sent().latencies().curve("acknowledgement"),
-                        live.received().latencies().curve("end to end")),
-                List.of(
-                        catchUp.rates().megabytes("backlog read"),
-                        live.sent().rates().megabytes("acknowledged")));
+        figures.addAll(live.cost());
+        return live.warmUp()
+                .addTo(new Measurement(
+                        "mixed",
+                        settings.shown(topic),
+                        figures,
+                        List.of(
+                                live.sent().latencies().curve("acknowledgement"),
+                                live.received().latencies().all().curve("end to end")),
+                        List.of(
+                                catchUp.rates().megabytes("backlog read"),
+                                live.sent().rates().megabytes("acknowledged"))));
     }
 }

@@ -2,8 +2,8 @@ package io.barnabas.cli.bench.load;
 
 import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Measurement;
-import io.barnabas.cli.bench.rules.NodeUsage;
 import io.barnabas.cli.bench.rules.Schedule;
+import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.shared.ClusterClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
-import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Measures how fast producers send records, and how long each record waits for its acknowledgement. */
@@ -23,57 +22,54 @@ public final class ProduceBench {
     private final BenchTopic topic;
     private final BenchNodes nodes;
     private final Settings settings;
-    private final byte[] prefix;
+    private final List<byte[]> values;
 
     /**
      * The records to send, and the settings of the producers.
      *
-     * @param records the number of measured records, all producers together
+     * @param records the number of measured records, all producers together; 0 to send for {@code time} instead
      * @param recordSize bytes of each value
+     * @param keyed whether records have keys, so that each request has batches for many partitions
      * @param perSecond records a second, all producers together; 0 or less for as fast as possible
-     * @param warmUp how long to send before the measurement
      */
     public record Settings(
             long records,
+            Duration time,
             int recordSize,
+            boolean keyed,
             double perSecond,
             int producers,
-            Duration warmUp,
-            String acks,
-            int batchSize,
-            int lingerMs,
-            String compression) {
+            WarmUp warmUp,
+            ProducerSettings producer) {
 
         /** Returns settings to send as fast as possible with the defaults of Kafka's producer. */
         public static Settings flatOut(long records, int recordSize) {
-            return new Settings(records, recordSize, -1, 1, Duration.ZERO, "all", 16_384, 5, "none");
+            return new Settings(
+                    records, Duration.ZERO, recordSize, false, -1, 1, WarmUp.NONE, ProducerSettings.DEFAULTS);
         }
 
-        private Map<String, Object> config() {
-            return Map.of(
-                    ProducerConfig.ACKS_CONFIG,
-                    acks,
-                    ProducerConfig.BATCH_SIZE_CONFIG,
-                    batchSize,
-                    ProducerConfig.LINGER_MS_CONFIG,
-                    lingerMs,
-                    ProducerConfig.COMPRESSION_TYPE_CONFIG,
-                    compression,
-                    ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
-                    acks.equals("all"));
+        Settings with(WarmUp other) {
+            return new Settings(records, time, recordSize, keyed, perSecond, producers, other, producer);
+        }
+
+        private boolean isTimed() {
+            return records == 0;
         }
 
         private Map<String, String> shown(BenchTopic topic) {
             Map<String, String> shown = new LinkedHashMap<>();
             shown.put("partitions", Integer.toString(topic.partitions()));
-            shown.put("records", Long.toString(records));
+            if (isTimed()) {
+                shown.put("time", time.toSeconds() + " s");
+            } else {
+                shown.put("records", Long.toString(records));
+            }
             shown.put("record size", recordSize + " B");
+            shown.put("keyed", Boolean.toString(keyed));
             shown.put("rate", perSecond > 0 ? perSecond + " records/s" : "flat out");
             shown.put("producers", Integer.toString(producers));
-            shown.put("warm-up", warmUp.toSeconds() + " s");
-            config().entrySet().stream()
-                    .sorted(Map.Entry.comparingByKey())
-                    .forEach(entry -> shown.put(entry.getKey(), entry.getValue().toString()));
+            shown.put("warm-up", warmUp.minimum().toSeconds() + " s");
+            producer.show(shown);
             return shown;
         }
     }
@@ -84,7 +80,7 @@ public final class ProduceBench {
 
     /** @param prefix the first bytes of every value */
     public ProduceBench(ClusterClient cluster, BenchTopic topic, BenchNodes nodes, Settings settings, byte[] prefix) {
-        this.prefix = prefix;
+        this.values = Payload.pool(settings.recordSize(), prefix);
         this.cluster = cluster;
         this.topic = topic;
         this.nodes = nodes;
@@ -95,37 +91,54 @@ public final class ProduceBench {
         List<BenchSender> senders = new ArrayList<>();
         try {
             for (int i = 0; i < settings.producers(); i++) {
-                senders.add(new BenchSender(cluster, settings.config()));
+                senders.add(new BenchSender(cluster, settings.producer().config()));
             }
-            if (!settings.warmUp().isZero()) {
-                long end = System.nanoTime() + settings.warmUp().toNanos();
-                send(senders, System.nanoTime(), sender -> number -> System.nanoTime() < end);
-            }
-            NodeUsage before = nodes.usage();
-            long begun = System.nanoTime();
-            Acknowledgements sent = send(senders, begun, sender -> {
-                long share = share(sender);
-                return number -> number < share;
-            });
-            long elapsed = System.nanoTime() - begun;
-            return measurement(sent, elapsed, before);
+            WarmUp.Outcome warmUp = LoadWatch.warmUp(
+                    settings.warmUp(), nodes, proceed -> send(senders, sender -> number -> proceed.getAsBoolean()));
+            return warmUp.addTo(measure(senders));
         } finally {
             senders.forEach(BenchSender::close);
         }
     }
 
-    private Measurement measurement(Acknowledgements sent, long elapsed, NodeUsage before) {
-        List<Figure> figures = new ArrayList<>(sent.rates().figures(elapsed));
-        figures.addAll(sent.latencies().figures("acknowledgement"));
-        if (nodes.areKnown()) {
-            figures.addAll(nodes.usage().since(before, sent.rates().bytes()));
-        }
+    private Measurement measure(List<BenchSender> senders) {
+        NodeMeter meter = new NodeMeter(nodes, senders);
+        List<Measurement.Note> notes = new ArrayList<>();
+        Sent sent = LoadWatch.run(
+                proceed -> send(senders, sender -> {
+                    long share = share(sender);
+                    return number -> settings.isTimed() ? proceed.getAsBoolean() : number < share;
+                }),
+                second -> {
+                    meter.afterSecond(second);
+                    return !settings.isTimed() || proceedAfter(second, notes);
+                });
+        Acknowledgements acknowledged = sent.acknowledgements();
+        List<Figure> figures =
+                new ArrayList<>(acknowledged.rates().figures(sent.time().toNanos()));
+        // At full speed a latency is about the producer's buffer divided by the throughput.
+        acknowledged.slices().figures("acknowledgement", sent.time()).stream()
+                .map(latency -> settings.perSecond() > 0 ? latency : latency.unrated())
+                .forEach(figures::add);
+        figures.addAll(meter.figures(acknowledged.rates(), true));
         return new Measurement(
                 "produce",
                 settings.shown(topic),
                 figures,
-                List.of(sent.latencies().curve("acknowledgement")),
-                List.of(sent.rates().megabytes("acknowledged")));
+                List.of(acknowledged.latencies().curve("acknowledgement")),
+                List.of(acknowledged.rates().megabytes("acknowledged")),
+                notes);
+    }
+
+    private boolean proceedAfter(int second, List<Measurement.Note> notes) {
+        if (second >= settings.time().toSeconds()) {
+            return false;
+        }
+        if (!nodes.hasDiskSpace()) {
+            notes.add(new Measurement.Note("ended early, since the disk was nearly full", "after " + second + " s"));
+            return false;
+        }
+        return true;
     }
 
     private long share(long sender) {
@@ -137,10 +150,12 @@ public final class ProduceBench {
         LongPredicate of(long sender);
     }
 
-    private Acknowledgements send(List<BenchSender> senders, long begun, Proceed proceed) {
+    /** @param time from the first record until the last acknowledgement */
+    private record Sent(Acknowledgements acknowledgements, Duration time) {}
+
+    private Sent send(List<BenchSender> senders, Proceed proceed) {
+        long begun = System.nanoTime();
         Schedule schedule = new Schedule(begun, settings.perSecond());
-        byte[] payload = Payload.random(settings.recordSize());
-        System.arraycopy(prefix, 0, payload, 0, Math.min(prefix.length, payload.length));
         List<Callable<Acknowledgements>> tasks = LongStream.range(0, senders.size())
                 .<Callable<Acknowledgements>>mapToObj(i -> () -> {
                     Acknowledgements sent = new Acknowledgements(begun);
@@ -148,11 +163,18 @@ public final class ProduceBench {
                             .send(
                                     schedule.share((int) i, senders.size()),
                                     proceed.of(i),
-                                    (number, due) -> new ProducerRecord<>(topic.name(), payload),
+                                    (number, due) -> record(number),
                                     sent);
                     return sent;
                 })
                 .toList();
-        return Acknowledgements.all(begun, Parallel.run(tasks));
+        List<Acknowledgements> parts = Parallel.run(tasks);
+        Duration time = Duration.ofNanos(System.nanoTime() - begun);
+        return new Sent(Acknowledgements.all(begun, parts), time);
+    }
+
+    private ProducerRecord<byte[], byte[]> record(long number) {
+        return new ProducerRecord<>(
+                topic.name(), Payload.key(settings.keyed(), number), values.get((int) (number % values.size())));
     }
 }

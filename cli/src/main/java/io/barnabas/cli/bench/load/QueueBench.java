@@ -90,13 +90,13 @@ public final class QueueBench {
         int all = warmUp + (int) (settings.rate() * settings.time().toMillis() / 1_000);
         Latencies latencies = crew.time(warmUp);
         long known = crew.received();
-        byte[] payload = Payload.random(settings.recordSize());
         Acknowledgements sent = new Acknowledgements(System.nanoTime());
         try (BenchSender sender = new BenchSender(cluster, Map.of("acks", "all", "linger.ms", 0))) {
             sender.send(
                     new Schedule(System.nanoTime(), settings.rate()),
                     number -> number < all,
-                    (number, due) -> new ProducerRecord<>(topic.name(), Payload.stamped(payload, number, due)),
+                    (number, due) ->
+                            new ProducerRecord<>(topic.name(), Payload.stamped(settings.recordSize(), number, due)),
                     sent);
         }
         await("the timed records", () -> crew.received() >= known + all);
@@ -107,12 +107,12 @@ public final class QueueBench {
     private long handOver(String group) {
         try (QueueHolder holder = QueueHolder.start(cluster, group, topic.name())) {
             try (BenchSender sender = new BenchSender(cluster, Map.of("acks", "all", "linger.ms", 200))) {
-                byte[] payload = Payload.random(settings.recordSize());
                 holder.awaitReady();
                 sender.send(
                         new Schedule(0, -1),
                         number -> number < HELD,
-                        (number, due) -> new ProducerRecord<>(topic.name(), Payload.stamped(payload, number, due)),
+                        (number, due) ->
+                                new ProducerRecord<>(topic.name(), Payload.stamped(settings.recordSize(), number, due)),
                         new Acknowledgements(System.nanoTime()));
             }
             holder.awaitHolding();

@@ -37,10 +37,10 @@ public final class RestartBench {
 
     public Measurement run() {
         try (BenchTopic topic = new BenchTopic(client, partitions, replicationFactor)) {
-            PartitionsBench.writeEach(client, topic, partitions, System.nanoTime());
+            PartitionsBench.writeEach(client, topic.all(), System.nanoTime());
             long begun = System.nanoTime();
             nodes.killAndStart();
-            PartitionsBench.writeEach(client, topic, partitions, begun);
+            PartitionsBench.writeEach(client, topic.all(), begun);
             List<Figure> figures = new ArrayList<>();
             figures.add(Figure.low("all partitions serve after", "s", (System.nanoTime() - begun) / NANOS));
             figures.addAll(nodes.nodes().usage().since(NodeUsage.NONE));

@@ -1,7 +1,8 @@
 package io.barnabas.cli.bench.load;
 
-import io.barnabas.cli.bench.rules.Latencies;
 import io.barnabas.cli.bench.rules.Rates;
+import io.barnabas.cli.bench.rules.Schedule;
+import io.barnabas.cli.bench.rules.Slices;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import java.time.Duration;
@@ -9,7 +10,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -23,23 +23,21 @@ final class StampReader {
 
     private final ClusterClient cluster;
     private final BenchTopic topic;
-    private final int warmUp;
     private final int records;
+    private final Schedule schedule;
     private final CountDownLatch ready = new CountDownLatch(1);
     private volatile boolean allSent;
     private volatile long allSentNanos;
 
     /**
-     * Creates a reader of the records with the numbers 0 up to the sum of both.
-     *
-     * @param warmUp the number of records that come first and do not count
-     * @param records the number of records that count
+     * Creates a reader of the records with the numbers from 0 that are sent at that rate. It skips those with negative
+     * numbers, which are the warm-up.
      */
-    StampReader(ClusterClient cluster, BenchTopic topic, int warmUp, int records) {
+    StampReader(ClusterClient cluster, BenchTopic topic, int records, double perSecond) {
         this.cluster = cluster;
         this.topic = topic;
-        this.warmUp = warmUp;
         this.records = records;
+        this.schedule = new Schedule(0, perSecond);
     }
 
     /**
@@ -48,7 +46,7 @@ final class StampReader {
      * @param duplicates records that were received more than once
      * @param missing records that had not arrived long after all were sent
      */
-    record Received(Latencies latencies, Rates rates, long duplicates, long missing) {
+    record Received(Slices latencies, Rates rates, long duplicates, long missing) {
 
         void requireAll() {
             if (missing > 0) {
@@ -77,37 +75,36 @@ final class StampReader {
 
     /** Reads on the calling thread until all records have arrived, or the rest is missing. */
     Received read() {
-        Latencies latencies = new Latencies();
+        Slices latencies = new Slices();
         Rates rates = new Rates();
-        BitSet seen = new BitSet(warmUp + records);
+        BitSet seen = new BitSet(records);
         long duplicates = 0;
         long begun = 0;
         try (Consumer<byte[], byte[]> consumer = cluster.consumer()) {
-            List<TopicPartition> all = IntStream.range(0, topic.partitions())
-                    .mapToObj(partition -> new TopicPartition(topic.name(), partition))
-                    .toList();
+            List<TopicPartition> all = topic.all();
             consumer.assign(all);
             consumer.seekToEnd(all);
             all.forEach(consumer::position);
             ready.countDown();
-            while (seen.cardinality() < warmUp + records && !isOverdue()) {
+            while (rates.records() < records && !isOverdue()) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
                     long now = System.nanoTime();
                     int number = Math.toIntExact(Payload.number(record.value()));
+                    if (number < 0) {
+                        continue;
+                    }
                     if (seen.get(number)) {
                         duplicates++;
                         continue;
                     }
                     seen.set(number);
-                    if (number >= warmUp) {
-                        begun = begun == 0 ? now : begun;
-                        latencies.record(now - Payload.dueNanos(record.value()));
-                        rates.add(now - begun, record.value().length);
-                    }
+                    begun = begun == 0 ? now : begun;
+                    latencies.record(schedule.timeOf(number), now - Payload.dueNanos(record.value()));
+                    rates.add(now - begun, record.value().length);
                 }
             }
         }
-        return new Received(latencies, rates, duplicates, warmUp + records - seen.cardinality());
+        return new Received(latencies, rates, duplicates, records - rates.records());
     }
 
     private boolean isOverdue() {

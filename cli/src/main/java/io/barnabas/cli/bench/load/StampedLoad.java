@@ -1,16 +1,19 @@
 package io.barnabas.cli.bench.load;
 
+import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Schedule;
+import io.barnabas.cli.bench.rules.WarmUp;
 import io.barnabas.cli.shared.ClusterClient;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
@@ -21,6 +24,7 @@ public final class StampedLoad {
 
     private final ClusterClient cluster;
     private final BenchTopic topic;
+    private final BenchNodes nodes;
     private final Settings settings;
 
     /**
@@ -29,44 +33,21 @@ public final class StampedLoad {
      * @param producers the number of producers, which share the rate
      * @param perSecond records a second, all producers together
      * @param recordSize bytes of each value, at least {@link Payload#STAMP}
-     * @param warmUp how long to send before the measurement
+     * @param keyed whether records have keys, so that each request has batches for many partitions
      * @param time how long to measure
-     * @param lingerMs {@code linger.ms} of the producers
-     * @param batchSize their {@code batch.size}
      */
     public record Settings(
             int producers,
             double perSecond,
             int recordSize,
-            Duration warmUp,
+            boolean keyed,
+            WarmUp warmUp,
             Duration time,
-            int lingerMs,
-            int batchSize) {
+            ProducerSettings producer) {
 
-        /** Creates settings whose producers send each record at once. */
-        public Settings(int producers, double perSecond, int recordSize, Duration warmUp, Duration time) {
-            this(producers, perSecond, recordSize, warmUp, time, 0, 16_384);
-        }
-
-        /** Returns the same load from producers that gather batches. */
-        public Settings gathering(int linger, int bytes) {
-            return new Settings(producers, perSecond, recordSize, warmUp, time, linger, bytes);
-        }
-
-        private Map<String, Object> config() {
-            return Map.of(
-                    ProducerConfig.ACKS_CONFIG,
-                    "all",
-                    ProducerConfig.LINGER_MS_CONFIG,
-                    lingerMs,
-                    ProducerConfig.BATCH_SIZE_CONFIG,
-                    batchSize,
-                    ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG,
-                    true);
-        }
-
-        int warmUpRecords() {
-            return (int) (perSecond * warmUp.toMillis() / 1_000);
+        /** Creates settings whose producers send each record at once, without a key. */
+        public Settings(int producers, double perSecond, int recordSize, WarmUp warmUp, Duration time) {
+            this(producers, perSecond, recordSize, false, warmUp, time, ProducerSettings.batching(16_384, 0));
         }
 
         int records() {
@@ -80,8 +61,10 @@ public final class StampedLoad {
             shown.put("rate", perSecond + " records/s");
             shown.put("partitions", Integer.toString(topic.partitions()));
             shown.put("record size", recordSize + " B");
-            shown.put("warm-up", warmUp.toSeconds() + " s");
+            shown.put("keyed", Boolean.toString(keyed));
+            shown.put("warm-up", warmUp.minimum().toSeconds() + " s");
             shown.put("time", time.toSeconds() + " s");
+            producer.show(shown);
             return shown;
         }
     }
@@ -91,73 +74,81 @@ public final class StampedLoad {
      *
      * @param sent the acknowledgements of the producers
      * @param received the records that the consumer received
+     * @param cost what the measured records cost the nodes
      */
-    record Outcome(Acknowledgements sent, StampReader.Received received) {}
+    record Outcome(Acknowledgements sent, StampReader.Received received, List<Figure> cost, WarmUp.Outcome warmUp) {}
 
-    StampedLoad(ClusterClient cluster, BenchTopic topic, Settings settings) {
+    private record Sent(Acknowledgements acknowledgements, List<Figure> cost, WarmUp.Outcome warmUp) {}
+
+    StampedLoad(ClusterClient cluster, BenchTopic topic, BenchNodes nodes, Settings settings) {
         this.cluster = cluster;
         this.topic = topic;
+        this.nodes = nodes;
         this.settings = settings;
     }
 
     /** Sends and receives all records; fails when one is lost. */
     Outcome run() {
-        StampReader reader = new StampReader(cluster, topic, settings.warmUpRecords(), settings.records());
+        StampReader reader = new StampReader(cluster, topic, settings.records(), settings.perSecond());
         AtomicReference<StampReader.Received> received = new AtomicReference<>();
-        AtomicReference<Acknowledgements> sent = new AtomicReference<>();
+        AtomicReference<Sent> sent = new AtomicReference<>();
         Callable<Boolean> reading = () -> {
             received.set(reader.read());
             return true;
         };
         Callable<Boolean> sending = () -> {
-            sent.set(send(reader));
+            sent.set(warmUpAndSend(reader));
             return true;
         };
         Parallel.run(List.of(reading, sending));
         StampReader.Received all = Objects.requireNonNull(received.get());
         all.requireAll();
-        return new Outcome(Objects.requireNonNull(sent.get()), all);
+        Sent done = Objects.requireNonNull(sent.get());
+        return new Outcome(done.acknowledgements(), all, done.cost(), done.warmUp());
     }
 
-    private Acknowledgements send(StampReader reader) {
+    private Sent warmUpAndSend(StampReader reader) {
+        List<BenchSender> senders = new ArrayList<>();
         try {
+            for (int i = 0; i < settings.producers(); i++) {
+                senders.add(new BenchSender(cluster, settings.producer().config()));
+            }
             reader.awaitReady();
-            // The warm-up is one schedule with the rest, so that nothing pauses between them.
-            Schedule schedule = new Schedule(System.nanoTime(), settings.perSecond());
-            long counted = schedule.timeOf(settings.warmUpRecords());
-            List<Callable<Acknowledgements>> senders = IntStream.range(0, settings.producers())
-                    .<Callable<Acknowledgements>>mapToObj(producer -> () -> send(producer, schedule, counted))
-                    .toList();
-            return Acknowledgements.all(counted, Parallel.run(senders));
+            WarmUp.Outcome warmUp = LoadWatch.warmUp(
+                    settings.warmUp(), nodes, proceed -> send(senders, false, number -> proceed.getAsBoolean()));
+            NodeMeter meter = new NodeMeter(nodes, senders);
+            Acknowledgements sent = send(senders, true, number -> number < settings.records());
+            return new Sent(sent, meter.figures(sent.rates(), false), warmUp);
         } finally {
             reader.allSent();
+            senders.forEach(BenchSender::close);
         }
     }
 
-    private Acknowledgements send(int producer, Schedule schedule, long counted) {
-        int all = settings.warmUpRecords() + settings.records();
-        byte[] payload = Payload.random(settings.recordSize());
-        Acknowledgements warmUp = new Acknowledgements(counted);
-        Acknowledgements sent = new Acknowledgements(counted);
-        try (BenchSender sender = new BenchSender(cluster, settings.config())) {
-            sender.send(
-                    schedule.share(producer, settings.producers()),
-                    number -> numberOf(producer, number) < all,
-                    (number, due) -> new ProducerRecord<>(
-                            topic.name(), Payload.stamped(payload, numberOf(producer, number), due)),
-                    new BenchSender.Listener() {
-                        @Override
-                        public void acknowledged(long dueNanos, long nowNanos, int size) {
-                            (dueNanos < counted ? warmUp : sent).acknowledged(dueNanos, nowNanos, size);
-                        }
+    /** @param timed whether the reader counts the records */
+    private Acknowledgements send(List<BenchSender> senders, boolean timed, LongPredicate proceed) {
+        long begun = System.nanoTime();
+        Schedule schedule = new Schedule(begun, settings.perSecond());
+        List<Callable<Acknowledgements>> tasks = IntStream.range(0, senders.size())
+                .<Callable<Acknowledgements>>mapToObj(producer -> () -> {
+                    Acknowledgements sent = new Acknowledgements(begun);
+                    senders.get(producer)
+                            .send(
+                                    schedule.share(producer, senders.size()),
+                                    turn -> proceed.test(numberOf(producer, turn)),
+                                    (turn, due) -> record(numberOf(producer, turn), due, timed),
+                                    sent);
+                    return sent;
+                })
+                .toList();
+        return Acknowledgements.all(begun, Parallel.run(tasks));
+    }
 
-                        @Override
-                        public void failed(Exception failure) {
-                            sent.failed(failure);
-                        }
-                    });
-        }
-        return sent;
+    private ProducerRecord<byte[], byte[]> record(long number, long dueNanos, boolean timed) {
+        return new ProducerRecord<>(
+                topic.name(),
+                Payload.key(settings.keyed(), number),
+                Payload.stamped(settings.recordSize(), timed ? number : -1 - number, dueNanos));
     }
 
     /** Returns the number of a producer's record; producers take turns. */

@@ -3,6 +3,7 @@ package io.barnabas.cli.bench.load;
 import io.barnabas.cli.bench.rules.Schedule;
 import io.barnabas.cli.shared.ClusterClient;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -19,30 +20,34 @@ final class SteadyRecords implements SilenceProbe.Load {
     private final Duration interval;
     private final BenchSender sender;
 
-    /** @param timeout the timeout of a record */
-    SteadyRecords(ClusterClient cluster, BenchTopic topic, Duration interval, Duration timeout) {
+    /**
+     * Creates a producer.
+     *
+     * @param timeout the timeout of a record
+     * @param overrides more settings of the producer
+     */
+    SteadyRecords(
+            ClusterClient cluster,
+            BenchTopic topic,
+            Duration interval,
+            Duration timeout,
+            Map<String, Object> overrides) {
         this.topic = topic;
         this.interval = interval;
-        this.sender = new BenchSender(
-                cluster,
-                Map.of(
-                        ProducerConfig.ACKS_CONFIG,
-                        "all",
-                        ProducerConfig.LINGER_MS_CONFIG,
-                        0,
-                        ProducerConfig.MAX_BLOCK_MS_CONFIG,
-                        (int) timeout.toMillis(),
-                        ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
-                        (int) timeout.toMillis()));
+        Map<String, Object> config = new HashMap<>(overrides);
+        config.put(ProducerConfig.ACKS_CONFIG, "all");
+        config.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+        config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, (int) timeout.toMillis());
+        config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, (int) timeout.toMillis());
+        this.sender = new BenchSender(cluster, config);
     }
 
     @Override
     public void send(BooleanSupplier proceed, BenchSender.Listener listener) {
-        byte[] payload = Payload.random(RECORD_SIZE);
         sender.send(
                 new Schedule(System.nanoTime(), TimeUnit.SECONDS.toNanos(1) / (double) interval.toNanos()),
                 number -> proceed.getAsBoolean(),
-                (number, due) -> new ProducerRecord<>(topic.name(), payload),
+                (number, due) -> new ProducerRecord<>(topic.name(), Payload.value(RECORD_SIZE, number)),
                 listener);
     }
 

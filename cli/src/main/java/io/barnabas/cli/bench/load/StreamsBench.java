@@ -97,15 +97,14 @@ public final class StreamsBench {
     }
 
     private void fill() {
-        byte[] payload = Payload.random(settings.recordSize());
         try (BenchSender sender = new BenchSender(cluster, Map.of("acks", "all", "linger.ms", 5))) {
             sender.send(
                     new Schedule(System.nanoTime(), -1),
                     number -> number < settings.records(),
                     (number, due) -> new ProducerRecord<>(
                             source.name(),
-                            Payload.stamped(new byte[16], number % KEYS, 0),
-                            Payload.stamped(payload, number, due)),
+                            Payload.stamped(Payload.STAMP, number % KEYS, 0),
+                            Payload.stamped(settings.recordSize(), number, due)),
                     new Acknowledgements(System.nanoTime()));
         }
     }

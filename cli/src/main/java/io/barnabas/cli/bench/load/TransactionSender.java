@@ -2,6 +2,7 @@ package io.barnabas.cli.bench.load;
 
 import io.barnabas.cli.shared.ClusterClient;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -20,16 +21,20 @@ final class TransactionSender implements SilenceProbe.Load {
     private final String id = "bench-" + UUID.randomUUID();
     private final List<ProducerRecord<byte[], byte[]>> records;
 
-    /** @param timeout the timeout of a call */
-    TransactionSender(ClusterClient cluster, BenchTopic topic, int recordSize, Duration timeout) {
-        this.producer = cluster.producer(Map.of(
-                ProducerConfig.TRANSACTIONAL_ID_CONFIG,
-                id,
-                ProducerConfig.LINGER_MS_CONFIG,
-                0,
-                ProducerConfig.MAX_BLOCK_MS_CONFIG,
-                (int) timeout.toMillis()));
-        byte[] payload = Payload.random(recordSize);
+    /**
+     * Creates a producer.
+     *
+     * @param timeout the timeout of a call
+     * @param overrides more settings of the producer
+     */
+    TransactionSender(
+            ClusterClient cluster, BenchTopic topic, int recordSize, Duration timeout, Map<String, Object> overrides) {
+        Map<String, Object> config = new HashMap<>(overrides);
+        config.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, id);
+        config.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+        config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, (int) timeout.toMillis());
+        this.producer = cluster.producer(config);
+        byte[] payload = Payload.value(recordSize, 0);
         this.records = IntStream.range(0, topic.partitions())
                 .mapToObj(partition -> new ProducerRecord<byte[], byte[]>(topic.name(), partition, null, payload))
                 .toList();

@@ -3,13 +3,18 @@ package io.barnabas.cli.bench.load;
 import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Measurement;
 import io.barnabas.cli.bench.rules.NodeUsage;
+import io.barnabas.cli.bench.rules.Schedule;
 import io.barnabas.cli.shared.ClusterClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 
 /** Measures how many transactions producers commit, each one after the other, and how long a commit takes. */
 public final class TransactionsBench {
@@ -26,9 +31,10 @@ public final class TransactionsBench {
      * The settings of a measurement.
      *
      * @param producers the number of producers that commit at the same time
+     * @param perSecond transactions a second, all producers together; 0 or less for as many as possible
      * @param warmUp how long to commit before the measurement
      */
-    public record Settings(int producers, int recordSize, Duration warmUp, Duration time) {}
+    public record Settings(int producers, double perSecond, int recordSize, Duration warmUp, Duration time) {}
 
     public TransactionsBench(ClusterClient cluster, BenchTopic topic, BenchNodes nodes, Settings settings) {
         this.cluster = cluster;
@@ -41,22 +47,38 @@ public final class TransactionsBench {
         List<TransactionSender> senders = new ArrayList<>();
         try {
             for (int i = 0; i < settings.producers(); i++) {
-                senders.add(new TransactionSender(cluster, topic, settings.recordSize(), TIMEOUT));
+                senders.add(new TransactionSender(cluster, topic, settings.recordSize(), TIMEOUT, Map.of()));
             }
-            long begun = System.nanoTime() + settings.warmUp().toNanos();
-            long end = begun + settings.time().toNanos();
-            NodeUsage before = nodes.usage();
-            List<Callable<Acknowledgements>> tasks = senders.stream()
-                    .<Callable<Acknowledgements>>map(sender -> () -> {
-                        Acknowledgements committed = new Acknowledgements(begun);
-                        sender.send(() -> System.nanoTime() - end < 0, new Counted(committed, begun));
-                        return committed;
-                    })
+            Schedule schedule = new Schedule(System.nanoTime(), settings.perSecond());
+            long begun = schedule.beginNanos() + settings.warmUp().toNanos();
+            AtomicReference<NodeUsage> before = new AtomicReference<>(nodes.usage());
+            List<Callable<Acknowledgements>> tasks = IntStream.range(0, senders.size())
+                    .<Callable<Acknowledgements>>mapToObj(
+                            i -> () -> commit(senders.get(i), schedule.share(i, senders.size()), begun))
                     .toList();
-            return measurement(Acknowledgements.all(begun, Parallel.run(tasks)), before);
+            List<Acknowledgements> committed = LoadWatch.run(proceed -> Parallel.run(tasks), second -> {
+                if (second == settings.warmUp().toSeconds()) {
+                    before.set(nodes.usage());
+                }
+                return true;
+            });
+            return measurement(Acknowledgements.all(begun, committed), Objects.requireNonNull(before.get()));
         } finally {
             senders.forEach(TransactionSender::close);
         }
+    }
+
+    private Acknowledgements commit(TransactionSender sender, Schedule schedule, long begun) {
+        Acknowledgements committed = new Acknowledgements(begun);
+        long end = begun + settings.time().toNanos();
+        AtomicLong number = new AtomicLong();
+        sender.send(
+                () -> {
+                    BenchSender.await(schedule.timeOf(number.getAndIncrement()));
+                    return System.nanoTime() - end < 0;
+                },
+                new Counted(committed, begun));
+        return committed;
     }
 
     /** Leaves out the commits of the warm-up. */
@@ -81,7 +103,7 @@ public final class TransactionsBench {
                 "committed",
                 "transactions/s",
                 committed.rates().records() / (settings.time().toNanos() / SECOND)));
-        figures.addAll(committed.latencies().figures("commit"));
+        figures.addAll(committed.slices().figures("commit", settings.time()));
         if (nodes.areKnown()) {
             figures.addAll(nodes.usage().since(before));
         }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The results of two systems, side by side.
+ * The results of two systems, side by side, and of the floor where it has any.
  *
  * @param baseline the name of the system that the other is compared with
  * @param candidate the name of the other system
@@ -19,6 +19,9 @@ import java.util.TreeMap;
  */
 public record Comparison(
         String baseline, String candidate, Map<String, String> settings, List<Run> runs, List<String> failures) {
+
+    /** The name of the yardstick among the systems. */
+    public static final String FLOOR = "floor";
 
     public Comparison {
         settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
@@ -34,6 +37,8 @@ public record Comparison(
      *
      * @param baseline the baseline's values by round
      * @param candidate the candidate's values by round
+     * @param floor the floor's values by round
+     * @param parts by system: the {@link Figure#parts} of all rounds
      */
     public record Row(
             String workload,
@@ -41,7 +46,21 @@ public record Comparison(
             String unit,
             Figure.Better better,
             Map<Integer, Double> baseline,
-            Map<Integer, Double> candidate) {
+            Map<Integer, Double> candidate,
+            Map<Integer, Double> floor,
+            Map<String, List<Double>> parts) {
+
+        /** Returns the candidate's median over the floor's, when both were measured. */
+        public Optional<Double> ratioToFloor() {
+            return median(floor).flatMap(below -> median(candidate).flatMap(above -> ratio(below, above)));
+        }
+
+        /** Returns the parts of a system's measurements, if there are enough for a range. */
+        public Optional<Sample> partsOf(String system) {
+            return Optional.ofNullable(parts.get(system))
+                    .filter(values -> values.size() > 1)
+                    .map(Sample::new);
+        }
 
         /** Returns the candidate's median over the baseline's, when both were measured. */
         public Optional<Double> ratio() {
@@ -103,11 +122,45 @@ public record Comparison(
                                 key.unit(),
                                 figure.better(),
                                 new TreeMap<>(),
+                                new TreeMap<>(),
+                                new TreeMap<>(),
                                 new TreeMap<>()));
-                (run.system().equals(baseline) ? row.baseline() : row.candidate()).put(run.round(), figure.value());
+                valuesOf(run.system(), row).put(run.round(), figure.value());
+                row.parts()
+                        .computeIfAbsent(run.system(), absent -> new ArrayList<>())
+                        .addAll(figure.parts());
             }
         }
         return List.copyOf(rows.values());
+    }
+
+    private Map<Integer, Double> valuesOf(String system, Row row) {
+        if (system.equals(FLOOR)) {
+            return row.floor();
+        }
+        return system.equals(baseline) ? row.baseline() : row.candidate();
+    }
+
+    public boolean hasFloor() {
+        return runs.stream().anyMatch(run -> run.system().equals(FLOOR));
+    }
+
+    /** Returns what a reader must know about single measurements, such as a warm-up that has reached its limit. */
+    public List<String> notes() {
+        Map<String, List<String>> workloadsByNote = new LinkedHashMap<>();
+        for (Run run : runs) {
+            for (Measurement.Note note : run.measurement().notes()) {
+                workloadsByNote
+                        .computeIfAbsent(
+                                "Round " + run.round() + ", " + run.system() + ", " + note.text(),
+                                absent -> new ArrayList<>())
+                        .add("`" + run.measurement().workload() + "`"
+                                + (note.detail().isEmpty() ? "" : " (" + note.detail() + ")"));
+            }
+        }
+        return workloadsByNote.entrySet().stream()
+                .map(note -> note.getKey() + ": " + String.join(", ", note.getValue()) + ".")
+                .toList();
     }
 
     /** Returns the workloads, in the order in which they were measured first. */

@@ -14,27 +14,58 @@ import java.util.Map;
  * @param figures the numbers
  * @param curves latencies by percentile
  * @param series values over time
+ * @param notes what a reader must know beside the figures
  */
 public record Measurement(
-        String workload, Map<String, String> settings, List<Figure> figures, List<Curve> curves, List<Series> series) {
+        String workload,
+        Map<String, String> settings,
+        List<Figure> figures,
+        List<Curve> curves,
+        List<Series> series,
+        List<Note> notes) {
 
     public Measurement {
         settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
         figures = List.copyOf(figures);
         curves = List.copyOf(curves);
         series = List.copyOf(series);
+        notes = List.copyOf(notes);
+    }
+
+    public Measurement(
+            String workload,
+            Map<String, String> settings,
+            List<Figure> figures,
+            List<Curve> curves,
+            List<Series> series) {
+        this(workload, settings, figures, curves, series, List.of());
+    }
+
+    /**
+     * A remark on a measurement.
+     *
+     * @param text the same for all measurements that the remark applies to
+     * @param detail the value for this measurement; may be empty
+     */
+    public record Note(String text, String detail) {}
+
+    /** Returns the same results with more notes. */
+    public Measurement noting(List<Note> more) {
+        List<Note> all = new ArrayList<>(notes);
+        all.addAll(more);
+        return new Measurement(workload, settings, figures, curves, series, all);
     }
 
     /** Returns the same results under another name. */
     public Measurement named(String name) {
-        return new Measurement(name, settings, figures, curves, series);
+        return new Measurement(name, settings, figures, curves, series, notes);
     }
 
     /** Returns the same results with more figures at the end. */
     public Measurement with(List<Figure> more) {
         List<Figure> all = new ArrayList<>(figures);
         all.addAll(more);
-        return new Measurement(workload, settings, all, curves, series);
+        return new Measurement(workload, settings, all, curves, series, notes);
     }
 
     /**

@@ -78,6 +78,12 @@ public record NodeUsage(
                 switches + other.switches);
     }
 
+    /** Returns the share of the CPU time since {@code before} that went into compiling; 0 if no time was used. */
+    public double compilingPercentSince(NodeUsage before) {
+        double cpu = cpuSeconds - before.cpuSeconds;
+        return cpu <= 0 ? 0 : 100 * (compilingSeconds - before.compilingSeconds) / cpu;
+    }
+
     /** Returns memory and threads as they are now, and the processor time since {@code before}. */
     public List<Figure> since(NodeUsage before) {
         return List.of(
@@ -89,8 +95,14 @@ public record NodeUsage(
 
     /** Returns the same figures, and what each gigabyte or megabyte of {@code bytes} has cost. */
     public List<Figure> since(NodeUsage before, long bytes) {
+        return since(before, bytes, List.of());
+    }
+
+    /** @param bySlice the CPU time in each of the {@link Slices}, in s/GB */
+    public List<Figure> since(NodeUsage before, long bytes, List<Double> bySlice) {
         List<Figure> figures = new ArrayList<>(since(before));
-        figures.add(Figure.low("CPU of the nodes", "s/GB", (cpuSeconds - before.cpuSeconds) / (bytes / GIGA)));
+        figures.add(Figure.low("CPU of the nodes", "s/GB", (cpuSeconds - before.cpuSeconds) / (bytes / GIGA))
+                .withParts(bySlice));
         figures.add(Figure.low(
                 "of it for compiling", "s/GB", (compilingSeconds - before.compilingSeconds) / (bytes / GIGA)));
         figures.add(Figure.low("thread switches of the nodes", "/MB", (switches - before.switches) / (bytes / MEGA)));

@@ -1,7 +1,9 @@
 package io.barnabas.cli.bench.rules;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Counts records and bytes by the second in which they arrived. Not safe for several threads. */
 public final class Rates {
@@ -48,11 +50,23 @@ public final class Rates {
         return bytes;
     }
 
+    /** Returns the bytes that arrived in one of the {@link Slices}. */
+    public long bytesIn(int slice) {
+        return seconds.stream()
+                .skip((long) slice * Slices.SECONDS)
+                .limit(Slices.SECONDS)
+                .mapToLong(second -> second[1])
+                .sum();
+    }
+
     /** Returns throughput and records a second over the whole time. */
     public List<Figure> figures(long elapsedNanos) {
         double elapsed = elapsedNanos / (double) SECOND;
         return List.of(
-                Figure.high("throughput", "MB/s", bytes / MEGA / elapsed),
+                Figure.high("throughput", "MB/s", bytes / MEGA / elapsed)
+                        .withParts(IntStream.range(0, Slices.in(Duration.ofNanos(elapsedNanos)))
+                                .mapToObj(slice -> bytesIn(slice) / MEGA / Slices.SECONDS)
+                                .toList()),
                 Figure.high("records", "records/s", records / elapsed),
                 Figure.plain("time", "s", elapsed));
     }

@@ -1,5 +1,6 @@
 package io.barnabas.cli.bench.rules;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -21,7 +22,16 @@ import java.util.regex.Pattern;
  */
 public record Workload(String name, Kind kind, Map<String, String> parameters) {
 
+    /** The workloads of a comparison unless the user names others. Failovers come last, since they leave cold nodes. */
+    public static final String USUAL = "end-to-end-2000:keyed=true:partitions=100:size=100,"
+            + "produce-small:keyed=true:partitions=100,"
+            + "produce:partitions=6,produce:partitions=100,"
+            + "produce:partitions=1:batch=131072,produce:partitions=100:batch=131072,"
+            + "end-to-end-1000:size=100,partitions,failover-silent,failover";
+
     private static final Set<String> WORDS = Set.of("acks", "codec", "victim", "guarantee");
+    private static final Map<String, List<String>> CHOICES =
+            Map.of("keyed", List.of("false", "true"), "fault", List.of("kill", "freeze"));
     private static final Pattern END_TO_END_AT = Pattern.compile("end-to-end-(\\d+)");
 
     /** Names of the OpenMessaging Benchmark's workloads with one producer, of 50,000 records a second, and one consumer. */
@@ -31,21 +41,25 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
     public enum Kind {
         /** Start the nodes. */
         START(""),
-        /** Send records. */
-        PRODUCE("records=500000 size=1000 partitions=1 producers=1 rate=-1 acks=all batch=16384 linger=5 codec=none"
-                + " warm-up=10"),
+        /** Send records for {@code seconds}, or that many {@code records} if there is a number. */
+        PRODUCE("seconds=60 records=0 size=1000 keyed=false partitions=1 producers=1 rate=-1 acks=all batch=16384"
+                + " linger=5 codec=none warm-up=5 warm-up-limit=30"),
         /** Time records to a consumer, at a rate. */
-        END_TO_END("rate=300 size=1000 partitions=1 linger=0 batch=16384 seconds=20 warm-up=5"),
+        END_TO_END("rate=300 size=1000 keyed=false partitions=1 linger=0 batch=16384 seconds=60 warm-up=5"
+                + " warm-up-limit=30"),
         /** Read a topic from beginning to end. */
         SCAN("records=500000 size=1000 partitions=1 consumers=1 scans=5 warm-up=2"),
-        /** Kill leaders, or with {@code victim=coordinator} those of transactions; {@code interval} is milliseconds. */
-        FAILOVER("victim=leader kills=5 interval=5 calm=2"),
+        /**
+         * Kill or freeze leaders, or with {@code victim=coordinator} those of transactions. {@code interval} and the
+         * producer's request {@code timeout} are milliseconds.
+         */
+        FAILOVER("victim=leader fault=kill kills=5 interval=5 timeout=30000 calm=2"),
         /** Make partitions, write to each, and let them rest. */
-        PARTITIONS("partitions=1000 rest=60"),
+        PARTITIONS("partitions=1000 topics=1 rest=60"),
         /** Kill all nodes and start them; tell when each partition serves again. */
         RESTART("partitions=1000"),
         /** Commit transactions that write to every partition. */
-        TRANSACTIONS("producers=10 partitions=1 size=100 seconds=20 warm-up=5"),
+        TRANSACTIONS("producers=10 partitions=1 rate=-1 size=100 seconds=20 warm-up=5"),
         /** Time records beside a consumer that reads a backlog. */
         MIXED("records=300000 size=1000 partitions=6 producers=3 rate=1000 seconds=20 warm-up=5"),
         /** Let a share group empty a topic, time records to it, and kill a member. */
@@ -100,7 +114,7 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
             }
         });
         Workload workload = new Workload(text, kind, all);
-        workload.requireNumbers();
+        workload.requireValidValues();
         return workload;
     }
 
@@ -124,19 +138,31 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
             parameters.put("size", "100");
             return Kind.PRODUCE;
         }
+        if (name.equals("failover-silent")) {
+            parameters.put("fault", "freeze");
+            // A producer learns of a silent leader only when a request times out; the default of 30 s would hide the
+            // cluster's own time.
+            parameters.put("timeout", "500");
+            return Kind.FAILOVER;
+        }
         for (Kind kind : Kind.values()) {
             if (kind.toString().equals(name)) {
                 return kind;
             }
         }
         throw new IllegalArgumentException("'" + name + "' is none of " + Arrays.toString(Kind.values())
-                + ", produce-small, end-to-end-RATE and omb:NAME");
+                + ", produce-small, failover-silent, end-to-end-RATE and omb:NAME");
     }
 
-    private void requireNumbers() {
+    private void requireValidValues() {
         parameters.forEach((key, value) -> {
+            List<String> choices = CHOICES.get(key);
+            if (choices != null && !choices.contains(value)) {
+                throw new IllegalArgumentException(
+                        "'" + value + "' for " + key + " in '" + name + "' is none of " + choices);
+            }
             try {
-                if (!WORDS.contains(key)) {
+                if (choices == null && !WORDS.contains(key)) {
                     Double.parseDouble(value);
                 }
             } catch (NumberFormatException e) {
@@ -161,7 +187,7 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
                 }
             }
         }
-        return all;
+        return all.stream().distinct().toList();
     }
 
     private static final List<String> ONCE = List.of("");
@@ -182,5 +208,27 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
 
     public int integer(String key) {
         return (int) number(key);
+    }
+
+    public boolean is(String key) {
+        return Boolean.parseBoolean(text(key));
+    }
+
+    public Duration seconds(String key) {
+        return Duration.ofSeconds(integer(key));
+    }
+
+    /** Returns the warm-up of a workload that counts it in seconds. */
+    public WarmUp warmUp() {
+        return parameters.containsKey("warm-up-limit")
+                ? new WarmUp(seconds("warm-up"), seconds("warm-up-limit"))
+                : WarmUp.fixed(seconds("warm-up"));
+    }
+
+    /** Returns the same workload, measured for that time at most. */
+    public Workload shortenedTo(Duration time) {
+        Map<String, String> changed = new LinkedHashMap<>(parameters);
+        changed.computeIfPresent("seconds", (key, value) -> Long.toString(Math.min(integer(key), time.toSeconds())));
+        return new Workload(name, kind, changed);
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.cli.bench.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -76,8 +77,37 @@ class WorkloadTest {
                         "scan");
     }
 
+    @Test
+    void theUsualWorkloadsAreTimedAndEndWithTheFailovers() {
+        List<Workload> usual = Workload.parseAll(List.of(Workload.USUAL.split(",")), List.of(), List.of(), Map.of());
+
+        assertThat(usual.subList(0, 7)).allMatch(workload -> workload.integer("seconds") == 60);
+        assertThat(usual.subList(8, 10))
+                .extracting(workload -> workload.text("fault"))
+                .containsExactly("freeze", "kill");
+    }
+
+    @Test
+    void shorteningNeverLengthens() {
+        assertThat(parse("produce").shortenedTo(Duration.ofSeconds(20)).integer("seconds"))
+                .isEqualTo(20);
+        assertThat(parse("produce:seconds=5")
+                        .shortenedTo(Duration.ofSeconds(20))
+                        .integer("seconds"))
+                .isEqualTo(5);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"fly", "produce:size", "produce:colour=1", "produce:size=big", "start:size=1"})
+    @ValueSource(
+            strings = {
+                "fly",
+                "produce:size",
+                "produce:colour=1",
+                "produce:size=big",
+                "start:size=1",
+                "produce:keyed=1",
+                "failover:fault=stop"
+            })
     void whatIsNoWorkloadIsSaid(String text) {
         assertThatThrownBy(() -> parse(text))
                 .isInstanceOf(IllegalArgumentException.class)

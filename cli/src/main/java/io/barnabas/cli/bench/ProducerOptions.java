@@ -1,0 +1,39 @@
+package io.barnabas.cli.bench;
+
+import io.barnabas.cli.bench.rules.WarmUp;
+import java.time.Duration;
+import picocli.CommandLine.Option;
+
+/** The options that {@code produce} and {@code end-to-end} share. */
+final class ProducerOptions {
+
+    @Option(
+            names = "--keyed",
+            description = "Give records keys, so that each request has small batches for many partitions.")
+    private boolean keyed;
+
+    @Option(names = "--batch-size", defaultValue = "16384", description = "Bytes (default: ${DEFAULT-VALUE}).")
+    private int batchSize;
+
+    @Option(
+            names = "--warm-up-limit",
+            paramLabel = "SECONDS",
+            description = "Warm up for longer than --warm-up, at most for this time, until compiling takes less than "
+                    + WarmUp.WARM_PERCENT + "%% of the CPU time of --pids.")
+    private int warmUpLimit;
+
+    boolean keyed() {
+        return keyed;
+    }
+
+    int batchSize() {
+        return batchSize;
+    }
+
+    WarmUp warmUp(BenchRun bench, Duration minimum) {
+        bench.require(
+                warmUpLimit == 0 || (warmUpLimit > 0 && minimum.isPositive() && bench.knowsNodes()),
+                "--warm-up-limit must be above 0, and needs --pids and a --warm-up above 0");
+        return new WarmUp(minimum, Duration.ofSeconds(warmUpLimit));
+    }
+}
