@@ -3,6 +3,7 @@ package io.barnabas.net.api.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.net.kafka.testing.FakeBroker;
 import io.barnabas.net.kafka.testing.FakeReplica;
 import io.barnabas.net.kafka.testing.Requests;
@@ -10,11 +11,13 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -208,6 +211,20 @@ class SessionReadsTest {
             assertThat(response).containsOnlyKeys(named(round % 3));
             consumer.want(TOPIC, Requests.wanted(round % 3, round / 3 + 1));
         }
+    }
+
+    @Test
+    void aDeletedTopicIsNoticedWhileItsReplicaStillRuns() {
+        openSession(1);
+        broker.partitions().keepReplicas();
+        UUID id = broker.quorum().image().topic(TOPIC).orElseThrow().id();
+
+        broker.quorum().apply(new MetadataCommand.DeleteTopic(id));
+
+        assertThat(consumer.fetch())
+                .hasEntrySatisfying(
+                        named(0),
+                        data -> assertThat(data.errorCode()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code()));
     }
 
     @Test

@@ -29,6 +29,8 @@ public class FakeHost implements PartitionHost {
     private final List<ReplicaMoveStatus> moves = new CopyOnWriteArrayList<>();
     private final Map<UUID, FakeReplica> replicas = new ConcurrentHashMap<>();
 
+    private volatile boolean keepsReplicas;
+
     public FakeHost(int nodeId, Path directory) {
         this.nodeId = nodeId;
         this.directory = directory;
@@ -62,9 +64,16 @@ public class FakeHost implements PartitionHost {
         return CompletableFuture.completedFuture(replica);
     }
 
+    /** Removes no replicas from now on, like a node that has not acted on the metadata yet. */
+    public void keepReplicas() {
+        keepsReplicas = true;
+    }
+
     @Override
     public CompletableFuture<Void> remove(UUID groupId) {
-        Optional.ofNullable(replicas.remove(groupId)).ifPresent(FakeReplica::close);
+        if (!keepsReplicas) {
+            Optional.ofNullable(replicas.remove(groupId)).ifPresent(FakeReplica::close);
+        }
         return CompletableFuture.completedFuture(null);
     }
 
