@@ -8,7 +8,6 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,10 +38,15 @@ public final class AbortedTransactions implements Closeable {
     private final Path directory;
     private final Path file;
     /** Null until there is an entry to write. */
-    private @Nullable FileChannel channel;
+    private volatile @Nullable SegmentFile entries;
 
     private boolean isNamed = true;
+    private boolean closed;
     private int count;
+    /** The number of the last entries that were added since the last sync, and a hash of them. */
+    private int unsynced;
+
+    private int unsyncedHash;
     private volatile long newestMarker = -1;
 
     private AbortedTransactions(SegmentFiles files, Path directory) {
@@ -51,30 +55,34 @@ public final class AbortedTransactions implements Closeable {
         this.file = directory.resolve(NAME);
     }
 
-    private record Entry(AbortedTransaction transaction, long laterBeginFrom) {}
+    private record Entry(AbortedTransaction transaction, long laterBeginFrom) {
+        int hashAfter(int earlier) {
+            return 31 * earlier + hashCode() + 1;
+        }
+    }
 
     /** Opens the file of a log's directory, if it has one. */
     public static AbortedTransactions open(SegmentFiles files, Path directory) throws IOException {
         AbortedTransactions opened = new AbortedTransactions(files, directory);
         if (files.list(directory).contains(opened.file)) {
-            FileChannel channel = files.open(opened.file);
-            opened.channel = channel;
-            opened.resize(Math.toIntExact(channel.size() / ENTRY));
+            opened.resize(Math.toIntExact(opened.opened().size() / ENTRY));
+            opened.isNamed = true;
         }
         return opened;
     }
 
     /** Whether the log has such a file. */
     public boolean exists() {
-        return channel != null;
+        return entries != null;
     }
 
-    private FileChannel opened() throws IOException {
-        FileChannel present = channel;
+    private SegmentFile opened() throws IOException {
+        SegmentFile present = entries;
         if (present == null) {
-            present = files.open(file);
+            present = new SegmentFile(files, file);
+            present.closeWhenCold();
             isNamed = false;
-            channel = present;
+            entries = present;
         }
         return present;
     }
@@ -86,8 +94,11 @@ public final class AbortedTransactions implements Closeable {
      */
     public void add(AbortedTransaction aborted, long laterBeginFrom) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(ENTRY);
-        write(bytes, new Entry(aborted, laterBeginFrom));
-        writeFully(opened(), bytes.flip(), (long) count * ENTRY);
+        Entry entry = new Entry(aborted, laterBeginFrom);
+        write(bytes, entry);
+        opened().write(new ByteBuffer[] {bytes.flip()}, (long) count * ENTRY);
+        unsynced++;
+        unsyncedHash = entry.hashAfter(unsyncedHash);
         synchronized (this) {
             count++;
             newestMarker = aborted.lastOffset();
@@ -97,6 +108,7 @@ public final class AbortedTransactions implements Closeable {
     /** Removes the transactions whose markers are at an offset or above. */
     public void cut(long endOffset) throws IOException {
         if (newestMarker >= endOffset) {
+            forceAdded();
             int kept = firstFrom(endOffset);
             opened().truncate((long) kept * ENTRY);
             resize(kept);
@@ -113,6 +125,7 @@ public final class AbortedTransactions implements Closeable {
 
     /** Removes the transactions that {@code stays} does not accept, for example because their markers are gone. */
     public void keepOnly(Predicate<AbortedTransaction> stays) throws IOException {
+        forceAdded();
         List<Entry> kept = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Entry entry = read(i);
@@ -126,28 +139,60 @@ public final class AbortedTransactions implements Closeable {
         ByteBuffer bytes = ByteBuffer.allocate(kept.size() * ENTRY);
         kept.forEach(entry -> write(bytes, entry));
         Path draft = file.resolveSibling(NAME + ".new");
-        FileChannel next = files.open(draft);
-        next.truncate(0);
-        writeFully(next, bytes.flip(), 0);
-        next.force(true);
-        files.rename(draft, file);
-        files.syncDirectory(directory);
-        FileChannel old = opened();
-        synchronized (this) {
-            channel = next;
-            resize(kept.size());
+        SegmentFile old = opened();
+        SegmentFile next = new SegmentFile(files, draft);
+        try {
+            next.truncate(0);
+            next.write(new ByteBuffer[] {bytes.flip()}, 0);
+            next.force();
+            // Readers are kept out, since the old file would be opened again by its name.
+            synchronized (this) {
+                next.rename(file);
+                entries = next;
+                resize(kept.size());
+            }
+        } finally {
+            (old.equals(entries) ? next : old).release();
         }
-        old.close();
+        next.closeWhenCold();
+        files.syncDirectory(directory);
     }
 
     /** Syncs the file. */
     public void force() throws IOException {
-        if (channel != null) {
-            channel.force(false);
-            if (!isNamed) {
-                files.syncDirectory(directory);
-                isNamed = true;
+        SegmentFile present = entries;
+        if (present == null) {
+            return;
+        }
+        if (!present.force()) {
+            readBack(present);
+        }
+        unsynced = 0;
+        unsyncedHash = 0;
+        if (!isNamed) {
+            files.syncDirectory(directory);
+            isNamed = true;
+        }
+    }
+
+    private void forceAdded() throws IOException {
+        if (unsynced > 0) {
+            force();
+        }
+    }
+
+    /** Checks the entries that were not synced when the file was closed; see {@link SegmentFile#force}. */
+    private void readBack(SegmentFile present) throws IOException {
+        try {
+            int hash = 0;
+            for (int i = count - unsynced; i < count; i++) {
+                hash = read(i).hashAfter(hash);
             }
+            if (hash != unsyncedHash) {
+                throw new IOException("they differ");
+            }
+        } catch (IOException e) {
+            throw present.lost(new IOException("written entries cannot be read back: " + e.getMessage(), e));
         }
     }
 
@@ -186,9 +231,9 @@ public final class AbortedTransactions implements Closeable {
         return found;
     }
 
-    private synchronized void resize(int entries) throws IOException {
-        count = entries;
-        newestMarker = entries == 0 ? -1 : markerOf(entries - 1);
+    private synchronized void resize(int size) throws IOException {
+        count = size;
+        newestMarker = size == 0 ? -1 : markerOf(size - 1);
     }
 
     /** Returns the first entry whose marker is at an offset or above. */
@@ -217,10 +262,8 @@ public final class AbortedTransactions implements Closeable {
 
     private ByteBuffer read(long position, int size) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(size);
-        while (bytes.hasRemaining()) {
-            if (opened().read(bytes, position + bytes.position()) < 0) {
-                throw new EOFException(file + " is shorter than it was");
-            }
+        if (opened().read(bytes, position) < size) {
+            throw new EOFException(file + " is shorter than it was");
         }
         return bytes.flip();
     }
@@ -232,17 +275,12 @@ public final class AbortedTransactions implements Closeable {
                 .putLong(entry.laterBeginFrom());
     }
 
-    private static void writeFully(FileChannel to, ByteBuffer bytes, long position) throws IOException {
-        long at = position;
-        while (bytes.hasRemaining()) {
-            at += to.write(bytes, at);
-        }
-    }
-
     @Override
     public synchronized void close() throws IOException {
-        if (channel != null) {
-            channel.close();
+        SegmentFile present = entries;
+        if (present != null && !closed) {
+            closed = true;
+            present.release();
         }
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.LogSlice;
 import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.rules.Batches;
@@ -12,6 +13,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
@@ -162,6 +164,27 @@ class ColdSegmentsTest {
                     .isInstanceOfSatisfying(
                             DiskFault.class, fault -> assertThat(fault.isLoss()).isTrue())
                     .hasMessageContaining("cannot be read back");
+        }
+    }
+
+    @Test
+    void theFileOfAbortedTransactionsIsClosedAndCheckedToo() throws IOException {
+        List<AbortedTransaction> both = List.of(new AbortedTransaction(1, 0, 5), new AbortedTransaction(2, 6, 9));
+        try (AbortedTransactions aborted = AbortedTransactions.open(files, directory)) {
+            for (AbortedTransaction each : both) {
+                aborted.add(each, each.lastOffset());
+                useOthers();
+                assertThat(openFiles()).isEqualTo(LIMIT);
+            }
+            aborted.force();
+            assertThat(aborted.within(0, 10)).isEqualTo(both);
+            aborted.add(new AbortedTransaction(3, 10, 11), 12);
+            useOthers();
+            Path file = directory.resolve("aborted-transactions");
+            byte[] lost = Files.readAllBytes(file);
+            Arrays.fill(lost, lost.length / 3 * 2, lost.length, (byte) 0);
+            Files.write(file, lost);
+            assertThatThrownBy(aborted::force).hasMessageContaining("cannot be read back");
         }
     }
 
