@@ -17,7 +17,10 @@ record DirectSegmentFiles(OpenSegments openSegments) implements SegmentFiles {
 
     @Override
     public void createDirectory(Path directory) throws IOException {
-        Files.createDirectories(directory);
+        // For a directory that is there, createDirectories throws and catches an exception.
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory);
+        }
     }
 
     @Override

@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -56,7 +55,8 @@ final class SegmentRecovery {
     }
 
     static Path fileOf(Path directory, long baseOffset) {
-        return directory.resolve(String.format(Locale.ROOT, "%020d.log", baseOffset));
+        String digits = Long.toString(baseOffset);
+        return directory.resolve("0".repeat(20 - digits.length()) + digits + ".log");
     }
 
     /** Returns the open segments, oldest first; none when the directory has none. */
