@@ -5,6 +5,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.ImageDiff;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -39,7 +40,13 @@ import org.slf4j.LoggerFactory;
 final class Reconciler implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
+
+    /** New replicas that are created at the same time share their syncs. */
     private static final int STEPS_AT_ONCE = 5_000;
+
+    /** The limit at feature levels at which each creation takes a thread, and makes files. */
+    private static final int STEPS_WITH_FILES_AT_ONCE = 1_000;
+
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
@@ -158,7 +165,8 @@ final class Reconciler implements AutoCloseable {
     }
 
     private void advance() {
-        while (busy.size() < STEPS_AT_ONCE && !steps.isEmpty()) {
+        int limit = image.has(FeatureLevels.Feature.FILES_ON_FIRST_WRITE) ? STEPS_AT_ONCE : STEPS_WITH_FILES_AT_ONCE;
+        while (busy.size() < limit && !steps.isEmpty()) {
             Action action = steps.pollFirstEntry().getValue();
             busy.add(action.partitionId());
             take(action)

@@ -163,8 +163,12 @@ final class PreferredElection {
 
     private void look(
             List<TopicPartition> elected, EventLoop timer, long deadlineNanos, CompletableFuture<Void> shown) {
-        List<TopicPartition> missing =
-                elected.stream().filter(id -> !leadsAsPreferred(id)).toList();
+        // Runs on an event loop, so it stops at the first partition that is not shown yet.
+        int first = 0;
+        while (first < elected.size() && leadsAsPreferred(elected.get(first))) {
+            first++;
+        }
+        List<TopicPartition> missing = elected.subList(first, elected.size());
         if (missing.isEmpty() || System.nanoTime() - deadlineNanos >= 0) {
             shown.complete(null);
         } else {

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -29,15 +28,15 @@ public final class PendingPartitions {
         DONE
     }
 
-    /** The pause after a check, for each partition that is left: 100,000 of them are checked once a second. */
-    private static final long PAUSE_PER_PARTITION_NS = 10_000;
+    /** The pause after a check, for each partition that is left: 100,000 of them are checked every three seconds. */
+    private static final long PAUSE_PER_PARTITION_NS = 30_000;
 
     private final Predicate<PartitionInfo> counts;
     private final Set<UUID> pending = new LinkedHashSet<>();
     private final Set<UUID> done = new HashSet<>();
     private MetadataImage seen = MetadataImage.EMPTY;
 
-    /** @param counts whether the node has to wait for a partition at all */
+    /** @param counts whether the node has to wait for a partition at all; depends on its replicas, not on its leader */
     public PendingPartitions(Predicate<PartitionInfo> counts) {
         this.counts = counts;
     }
@@ -45,18 +44,16 @@ public final class PendingPartitions {
     /** Checks the partitions that are not done, and returns the names of those that are waited for. */
     public List<String> awaited(MetadataImage image, BiFunction<UUID, PartitionInfo, State> check) {
         for (UUID id : ImageDiff.partitions(seen, image, PartitionInfo::hasSameReplicas)) {
-            if (!done.contains(id)) {
+            if (!done.contains(id) && image.partitionOf(id).filter(counts).isPresent()) {
                 pending.add(id);
+            } else {
+                pending.remove(id);
             }
         }
         seen = image;
         List<UUID> awaited = new ArrayList<>();
         pending.removeIf(id -> {
-            Optional<PartitionInfo> partition = image.partitionOf(id).filter(counts);
-            if (partition.isEmpty()) {
-                return true;
-            }
-            State state = check.apply(id, partition.get());
+            State state = check.apply(id, image.partitionOf(id).orElseThrow());
             if (state == State.AWAITED) {
                 awaited.add(id);
             } else if (state == State.DONE) {
