@@ -1,13 +1,17 @@
 package io.barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.inspect.LogDump;
+import io.barnabas.log.inspect.LogVerifier;
 import io.barnabas.log.inspect.ReplicaFiles;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.SegmentFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -63,6 +67,12 @@ class UnwrittenReplicaTest {
             Files.createFile(replicaOf(hosts, unwritten.get(1)).resolve("partition.properties"));
             Files.createDirectories(replicaOf(hosts, unwritten.get(2)).resolve("log"));
             Files.write(replicaOf(hosts, unwritten.get(2)).resolve("log/00000000000000000000.log"), new byte[] {7});
+            List<String> dumped = new ArrayList<>();
+            for (ReplicaFiles replica : ReplicaFiles.at(replicaOf(hosts, unwritten.get(1)))) {
+                LogVerifier.verify(replica, finding -> fail(finding.toString()));
+                LogDump.dump(replica, new LogDump.Options(true, 0, Long.MAX_VALUE), (kind, item) -> dumped.add(kind));
+            }
+            assertThat(dumped).containsExactly("partition");
             TestFolders.delete(replicaOf(hosts, written));
             TestFolders.delete(replicaOf(hosts, older));
 

@@ -250,6 +250,8 @@ class RecoveryProceduresTest {
         Records gone = Records.create(machines, "gone", COUNT, 2, 3);
         operator.run(
                 "barnabas topic create wide --partitions 12 --replication-factor 3 --config min.insync.replicas=2");
+        // The other partitions are never written, and have no files.
+        new Records(machines, "wide", 11).write(0, 1, 0);
         await().atMost(Operator.TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> Files.exists(new Records(machines, "wide", 11).segment(1)));

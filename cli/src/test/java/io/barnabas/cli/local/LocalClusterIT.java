@@ -556,14 +556,10 @@ class LocalClusterIT extends ClusterCommands {
     @Test
     @Order(14)
     void aPartitionWithTwoDamagedReplicasIsBroughtBackFromTheThird() throws Exception {
-        List<Path> others = partitionsOf(1);
         succeed("topic create precious --partitions 1 --replication-factor 3");
         assertThat(barnabas("a\nb\nc\n", "produce precious").out()).startsWith("3 records acknowledged, 0 failed");
-        Path precious = partitionsOf(1).stream()
-                .filter(partition -> !others.contains(partition))
-                .findFirst()
-                .orElseThrow();
         Run.of("quorum", "stop", "--dir", directory.toString());
+        Path precious = partitionOf("precious");
         for (int node = 1; node <= 2; node++) {
             Files.delete(directory
                     .resolve("node-" + node + "/data/partitions")
@@ -585,9 +581,16 @@ class LocalClusterIT extends ClusterCommands {
         assertThat(json("partition describe precious:0")).hasSize(3);
     }
 
-    private static List<Path> partitionsOf(int node) throws IOException {
-        try (Stream<Path> partitions = Files.list(directory.resolve("node-" + node + "/data/partitions"))) {
-            return partitions.map(Path::getFileName).toList();
+    /** The name of the directory of a topic's only partition. */
+    private static Path partitionOf(String topic) throws IOException {
+        try (Stream<Path> partitions = Files.list(directory.resolve("node-1/data/partitions"))) {
+            for (Path partition : partitions.toList()) {
+                if (Files.readAllLines(partition.resolve("partition.properties"))
+                        .contains("topic=" + topic)) {
+                    return partition.getFileName();
+                }
+            }
         }
+        throw new IOException("node 1 has no files of " + topic);
     }
 }

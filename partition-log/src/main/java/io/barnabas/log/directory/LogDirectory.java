@@ -48,6 +48,8 @@ public final class LogDirectory {
     private volatile @Nullable LogIndex index;
     private volatile @Nullable ReplicaStates states;
     private @Nullable FileChannel probe;
+    private final AtomicLong probesWanted = new AtomicLong();
+    private long probesPassed;
     private final AtomicLong named = new AtomicLong();
     private final Object syncing = new Object();
     private long synced;
@@ -192,11 +194,23 @@ public final class LogDirectory {
 
     /**
      * Probes the disk: overwrites a small file and syncs it. That works on a full disk, beyond a quota and without a free
-     * file descriptor too, none of which is a fault of the disk.
+     * file descriptor too, none of which is a fault of the disk. Calls that wait for one probe share the next, since all
+     * replicas of a directory may fail at once.
      *
      * @throws IOException when the directory cannot be used any more
      */
-    synchronized void probe(SegmentFiles files) throws IOException {
+    void probe(SegmentFiles files) throws IOException {
+        long request = probesWanted.incrementAndGet();
+        synchronized (this) {
+            if (probesPassed < request) {
+                long upTo = probesWanted.get();
+                probeNow(files);
+                probesPassed = upTo;
+            }
+        }
+    }
+
+    private void probeNow(SegmentFiles files) throws IOException {
         if (!Files.isDirectory(partitions())) {
             throw new IOException(partitions() + " is not there");
         }

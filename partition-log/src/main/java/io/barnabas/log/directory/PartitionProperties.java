@@ -39,10 +39,15 @@ public record PartitionProperties(String topic, int partition) {
         return ("topic=" + topic + "\npartition=" + partition + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Writes the file, unless it is there and not empty. It is not synced, so a power cut may leave it empty. */
-    public void write(Path directory) throws IOException {
+    /** Whether the file is there and not empty. It is not synced, so a power cut may leave it empty. */
+    public static boolean isWritten(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
-        if (!Files.exists(file) || Files.size(file) == 0) {
+        return Files.exists(file) && Files.size(file) > 0;
+    }
+
+    /** Writes the file unless it is written. */
+    public void write(Path directory) throws IOException {
+        if (!isWritten(directory)) {
             overwrite(directory);
         }
     }

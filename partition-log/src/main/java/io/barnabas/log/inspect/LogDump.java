@@ -92,7 +92,8 @@ public final class LogDump {
     private void partition() throws IOException {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("directory", replica.root().orElse(replica.segments()).toString());
-        if (replica.root().isPresent()) {
+        if (replica.root().isPresent()
+                && PartitionProperties.isWritten(replica.root().get())) {
             PartitionProperties name = PartitionProperties.read(replica.root().get());
             fields.put("topic", name.topic());
             fields.put("partition", name.partition());
