@@ -147,7 +147,7 @@ public interface PartitionReplica {
     EpochEnd endOf(int leaderEpoch);
 
     /** The idempotent producers known from the committed part of the log, in no order. */
-    Collection<ProducerEntry> producers();
+    CompletableFuture<Collection<ProducerEntry>> producers();
 
     /**
      * Whether this replica leads, or has all that its leader has said is committed. Once that holds for a restarted node's

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.IntStream;
 
 /** Connects the hosts of one process. What goes from one to another keeps its order; nodes can be cut off from the rest. */
 final class LocalNetwork {
@@ -40,6 +41,10 @@ final class LocalNetwork {
 
         private final int id;
         private final Map<Integer, ExecutorService> lines = new ConcurrentHashMap<>();
+        /** Two, so that frames and tasks cross between lanes. */
+        private final List<LocalLoop> loops =
+                IntStream.range(0, 2).mapToObj(index -> new LocalLoop()).toList();
+
         private volatile Receiver receiver;
 
         Node(int id) {
@@ -83,32 +88,63 @@ final class LocalNetwork {
         public void address(int node, String address) {}
 
         @Override
-        public void tell(int node, ByteBuffer message) {
-            deliver(node, message.duplicate());
+        public List<LocalLoop> loops() {
+            return loops;
         }
 
         @Override
-        public boolean isJammed() {
-            return false;
+        public void beat(int node, ByteBuffer heartbeat) {
+            deliver(node, heartbeat.duplicate());
         }
 
-        @Override
-        public boolean isReady(int node) {
-            return nodes.containsKey(node);
-        }
+        private final class LocalLoop implements Loop {
 
-        @Override
-        public void stream(int node, List<ByteBuffer> frame) {
-            ByteBuffer whole = ByteBuffer.allocate(
-                    frame.stream().mapToInt(ByteBuffer::remaining).sum());
-            frame.forEach(piece -> whole.put(piece.duplicate()));
-            deliver(node, whole.flip());
-        }
+            private volatile Thread thread;
+            private final ExecutorService executor = Executors.newSingleThreadExecutor(task -> {
+                thread = Thread.ofPlatform().daemon().name("lane-" + id).unstarted(task);
+                return thread;
+            });
 
-        /** Later and on another thread, so that anything may happen to the replica in between. */
-        @Override
-        public void afterReads(Runnable task) {
-            on(id, task);
+            @Override
+            public void execute(Runnable task) {
+                executor.execute(task);
+            }
+
+            @Override
+            public boolean isCurrent() {
+                return Thread.currentThread().equals(thread);
+            }
+
+            @Override
+            public void executeAfterReads(Runnable task) {
+                execute(task);
+            }
+
+            @Override
+            public void tell(int node, List<ByteBuffer> frame) {
+                stream(node, frame);
+            }
+
+            @Override
+            public void stream(int node, List<ByteBuffer> frame) {
+                ByteBuffer whole = ByteBuffer.allocate(
+                        frame.stream().mapToInt(ByteBuffer::remaining).sum());
+                frame.forEach(piece -> whole.put(piece.duplicate()));
+                deliver(node, whole.flip());
+            }
+
+            @Override
+            public void flush() {}
+
+            @Override
+            public boolean isReady(int node) {
+                return nodes.containsKey(node);
+            }
+
+            @Override
+            public boolean isJammed() {
+                return false;
+            }
         }
 
         @Override
@@ -130,6 +166,7 @@ final class LocalNetwork {
                         node.receiver.died(id);
                     }));
             lines.values().forEach(ExecutorService::shutdown);
+            loops.forEach(loop -> loop.executor.shutdown());
         }
     }
 }

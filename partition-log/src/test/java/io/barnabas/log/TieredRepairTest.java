@@ -116,7 +116,7 @@ class TieredRepairTest {
             awaitRepair(partition);
 
             partition.write(5);
-            assertThat(partition.leader().producers()).noneMatch(ProducerEntry::isInTransaction);
+            assertThat(partition.leader().producers().join()).noneMatch(ProducerEntry::isInTransaction);
             partition.awaitIntactBucket();
             assertThat(partition.readAll()).isEqualTo(partition.written);
         }

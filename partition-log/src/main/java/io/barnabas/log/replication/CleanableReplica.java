@@ -46,7 +46,7 @@ record CleanableReplica(LocalReplica replica, ReplicaLog log) implements Cleanab
 
     @Override
     public Map<Long, Long> lastOffsets() {
-        return CleanableLog.lastOffsetsOf(replica.producers());
+        return CleanableLog.lastOffsetsOf(replica.producers().join());
     }
 
     @Override

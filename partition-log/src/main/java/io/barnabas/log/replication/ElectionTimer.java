@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Starts an election when the partition has no leader, and makes a leader step down that hears no majority or whose disk
- * stands still. Called on the replica's {@link TaskLine}.
+ * stands still. Called on the replica's {@link Lane}.
  */
 final class ElectionTimer {
 
@@ -56,7 +56,7 @@ final class ElectionTimer {
      * answer clients beside the next leader.
      */
     private void keepMajority() {
-        if (driver.leads() && !hearsMajority()) {
+        if (driver.leader().leads() && !hearsMajority()) {
             driver.happen(new Event.StepDown());
         }
     }
@@ -77,6 +77,11 @@ final class ElectionTimer {
     private boolean mayStand(int node) {
         return environment.isAlive().test(node)
                 && driver.members().current().stream().anyMatch(member -> member.node() == node);
+    }
+
+    /** Notes that the disk had nothing to write until now, while no ticks came. */
+    void wasIdle(long nowNs) {
+        disk.standsStill(0, 0, nowNs);
     }
 
     /** Notes that the disk has written something. */

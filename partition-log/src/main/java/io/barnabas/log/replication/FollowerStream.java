@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Sends a leader's log to one follower, from the offset that the follower asked for: batches that are not yet in the files
- * from memory, the rest from the segment files. Belongs to the {@link TaskLine} of the leader's replica, except for reading.
+ * from memory, the rest from the segment files. Belongs to the {@link Lane} of the leader's replica, except for reading.
  */
 final class FollowerStream {
 
@@ -29,6 +29,8 @@ final class FollowerStream {
     private final int epoch;
     private final ReplicaId to;
     private final boolean isVoter;
+    private final Outbox outbox;
+    private final Runnable whenReady;
     private long next;
     private boolean reading;
     private boolean ended;
@@ -52,6 +54,8 @@ final class FollowerStream {
         this.epoch = epoch;
         this.to = to;
         this.isVoter = leader.state().stored().members().isVoter(to);
+        this.outbox = replica.lane().outbox();
+        this.whenReady = () -> replica.guard(this::goOn);
         this.next = from;
     }
 
@@ -62,14 +66,12 @@ final class FollowerStream {
     /** Ends the stream, because a new one replaces it or another replica leads. */
     void end() {
         ended = true;
+        outbox.cancel(to.node(), whenReady);
     }
 
     /** Sends the records that the network accepts now. */
     void goOn() {
-        while (!ended
-                && !reading
-                && next < leader.log().endOffset()
-                && environment.network().isReady(to.node())) {
+        while (!ended && !reading && next < leader.log().endOffset() && outbox.isReady(to.node(), whenReady)) {
             List<LogBatch> batches = leader.log().unwritten(next, FRAME_BYTES);
             if (batches.isEmpty()) {
                 reading = true;
@@ -88,10 +90,7 @@ final class FollowerStream {
         ReplicaState state = leader.state();
         Message message = new Message.Records(
                 epoch, state.stored().members().generation(), next, end, state.wantedStart(), state.highWatermark());
-        List<ByteBuffer> frame = new ArrayList<>(batches.size() + 1);
-        frame.add(MessageCodec.encode(replica.partitionId(), state.self(), to, message));
-        frame.addAll(batches);
-        environment.network().stream(to.node(), frame);
+        outbox.stream(to.node(), MessageCodec.encode(replica.partitionId(), state.self(), to, message), batches);
         next = end;
     }
 

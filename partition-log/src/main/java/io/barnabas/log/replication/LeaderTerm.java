@@ -5,6 +5,7 @@ import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.LedPartition;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.TrimOutcome;
+import io.barnabas.log.metrics.LatencyHistogram;
 import io.barnabas.log.replication.rules.Members;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaState;
@@ -22,13 +23,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one leadership, from the replica's election until it is deposed: answers that wait for replicas, streams to
- * followers, trims, and a transfer of leadership. Belongs to the replica's {@link TaskLine}.
+ * followers, trims, and a transfer of leadership. Belongs to the replica's {@link Lane}.
  */
 final class LeaderTerm {
 
     private static final long A_WHILE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final int epoch;
+    private final LatencyHistogram replication;
     private final PriorityQueue<Answer> answers = new PriorityQueue<>(Comparator.comparingLong(Answer::above));
     private final PriorityQueue<Answer> leaderOnly = new PriorityQueue<>(Comparator.comparingLong(Answer::above));
     private final Map<ReplicaId, FollowerStream> streams = new HashMap<>();
@@ -42,6 +44,9 @@ final class LeaderTerm {
     private long watermarkBefore;
     private long watermarkThenNs;
     private volatile boolean serving;
+    /** Whether {@link #answers} has any; for other threads. */
+    private volatile boolean isWaitedFor;
+
     private boolean watermarkUnsent;
 
     private @Nullable TransferLeadership handOver;
@@ -50,12 +55,16 @@ final class LeaderTerm {
     private record TransferLeadership(ReplicaId to, CompletableFuture<Void> done) {}
 
     /** The answer to an append, due when the log is committed, or durable on the leader, up to an offset. */
-    private record Answer(long above, CompletableFuture<AppendOutcome> outcome, AppendOutcome success) {}
+    private record Answer(long above, CompletableFuture<AppendOutcome> outcome, AppendOutcome success, long sinceNs) {}
 
     private record WantedTrim(long startOffset, CompletableFuture<TrimOutcome> outcome) {}
 
-    /** @param endOffset the end of the leader's log at its election: all that earlier leaders committed is below */
-    LeaderTerm(int epoch, long endOffset) {
+    /**
+     * @param endOffset the end of the leader's log at its election: all that earlier leaders committed is below
+     * @param replication is given the time from each append to its commit
+     */
+    LeaderTerm(int epoch, long endOffset, LatencyHistogram replication) {
+        this.replication = replication;
         this.epoch = epoch;
         this.watermarkThen = endOffset;
         this.watermarkBefore = endOffset;
@@ -80,7 +89,8 @@ final class LeaderTerm {
         if ((onlyHere ? state.log().syncedOffset() : state.highWatermark()) >= upTo) {
             append.outcome().complete(success);
         } else {
-            (onlyHere ? leaderOnly : answers).add(new Answer(upTo, append.outcome(), success));
+            (onlyHere ? leaderOnly : answers).add(new Answer(upTo, append.outcome(), success, System.nanoTime()));
+            isWaitedFor = !answers.isEmpty();
         }
     }
 
@@ -94,20 +104,25 @@ final class LeaderTerm {
         answer(leaderOnly, offset);
     }
 
-    private static void answer(PriorityQueue<Answer> due, long upTo) {
+    private void answer(PriorityQueue<Answer> due, long upTo) {
         while (!due.isEmpty() && due.peek().above() <= upTo) {
             Answer next = due.remove();
+            if (due == answers) {
+                isWaitedFor = !answers.isEmpty();
+                replication.recordSince(next.sinceNs());
+            }
             next.outcome().complete(next.success());
         }
     }
 
-    /** Whether an append waits for more replicas. */
+    /** Whether an append waits for more replicas. May be called by any thread. */
     boolean isWaitedFor() {
-        return !answers.isEmpty();
+        return isWaitedFor;
     }
 
     /** Refuses the appends that wait for more replicas; their batches stay in the log. */
     void refuseWaiting(AppendRefusal reason, String message) {
+        isWaitedFor = false;
         while (!answers.isEmpty()) {
             answers.remove().outcome().complete(new AppendOutcome.Refused(reason, message));
         }
@@ -157,15 +172,6 @@ final class LeaderTerm {
     /** Sends followers the records that the log has gained. */
     void grown() {
         streams.values().forEach(FollowerStream::goOn);
-    }
-
-    /** Goes on with the streams to a node that accepts records again. */
-    void ready(int node) {
-        streams.forEach((to, stream) -> {
-            if (to.node() == node) {
-                stream.goOn();
-            }
-        });
     }
 
     /** Begins a transfer of leadership; {@code done} is completed when this replica does not lead any more. */

@@ -73,7 +73,7 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
 
     @Override
     public Collection<ProducerEntry> producers() {
-        return replica.producers();
+        return replica.producers().join();
     }
 
     @Override

@@ -17,12 +17,9 @@ import io.barnabas.log.directory.PartitionProperties;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.LeaderHistory;
 import io.barnabas.log.replication.rules.ReplicaId;
-import io.barnabas.log.rules.BatchCheck;
-import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.TransactionEnd;
-import io.barnabas.log.rules.TransactionMarker;
 import io.barnabas.log.segment.CorruptLogException;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.SegmentLog;
@@ -49,7 +46,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One replica of this node, as clients' requests and the node see it. Its {@link ReplicaDriver} decides and acts on the
- * replica's {@link TaskLine}; a replica that cannot run has no driver, and says why.
+ * replica's {@link Lane}; a replica that cannot run has no driver, and says why.
  */
 final class LocalReplica implements PartitionReplica, KeptReplica {
 
@@ -60,8 +57,8 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     private final UUID partitionId;
     private final PartitionProperties name;
     private final ReplicaEnvironment environment;
-    private final AppendIntake intake;
-    private final TaskLine line = new TaskLine(e -> fail("reached an invalid state: " + e, e));
+    private final ReplicaAppends appends;
+    private final Lane lane;
     private final ReplicaReads reads;
     private final ReplicaScrub scrub;
     private final LocalLog local;
@@ -74,7 +71,6 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     private volatile long highWatermark;
     private volatile long stableOffset;
     private volatile boolean caughtUp;
-    private volatile boolean restless = true;
     private volatile boolean closed;
     private volatile @Nullable String failure;
 
@@ -83,7 +79,8 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         this.name = name;
         this.config = config;
         this.environment = environment;
-        this.intake = new AppendIntake(environment.intake(), environment.unpacking(), environment.clockMs());
+        this.lane = environment.lanes().of(partitionId);
+        this.appends = new ReplicaAppends(this, environment);
         this.reads = new ReplicaReads(this, environment);
         this.scrub = new ReplicaScrub(this, environment.files(), environment.clockMs());
         this.local = new LocalPart(this, environment);
@@ -91,23 +88,47 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         this.remote = new RemoteLog(local, environment.tier());
     }
 
-    /**
-     * Runs a task on the replica's task line, one after the other with all else that happens to it; does nothing when the
-     * replica does not run.
-     */
-    void inLine(Consumer<ReplicaDriver> task) {
-        line.execute(() -> {
-            ReplicaDriver running = driver;
-            if (running != null) {
-                task.accept(running);
-            }
-        });
+    /** Runs a task on the replica's lane, one after the other with all else that happens to the replica. */
+    void execute(Runnable task) {
+        lane.execute(() -> guard(task));
     }
 
-    /** Asks the driver on the task line; empty when the replica does not run. */
+    /** Runs a task of the lane. An exception stops this replica, and no other. */
+    void guard(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            fail("reached an invalid state: " + e, e);
+        }
+    }
+
+    /** As {@link #execute}, for the driver; does nothing when the replica does not run. */
+    void inLine(Consumer<ReplicaDriver> task) {
+        lane.execute(() -> drive(task));
+    }
+
+    /** As {@link #inLine}, but the task may wait until the caller {@linkplain Lane#wake wakes} the lane. */
+    void post(Consumer<ReplicaDriver> task) {
+        lane.post(() -> drive(task));
+    }
+
+    private void drive(Consumer<ReplicaDriver> task) {
+        ReplicaDriver running = driver;
+        if (running != null) {
+            guard(() -> task.accept(running));
+        }
+    }
+
+    /** The driver of a replica that is open and has not failed; null when there is none. */
+    @Nullable
+    ReplicaDriver running() {
+        return closed || failure != null ? null : driver;
+    }
+
+    /** Asks the driver on the lane; empty when the replica does not run. */
     private <T> CompletableFuture<Optional<T>> ask(Function<ReplicaDriver, T> question) {
         CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
-        line.execute(() -> {
+        execute(() -> {
             try {
                 answer.complete(Optional.ofNullable(driver).map(question));
             } catch (RuntimeException e) {
@@ -138,15 +159,14 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         return Optional.ofNullable(failure);
     }
 
-    TaskLine line() {
-        return line;
+    Lane lane() {
+        return lane;
     }
 
     // Called by the driver.
 
-    void show(Leadership now, boolean hasCaughtUp, boolean needsTicks) {
+    void show(Leadership now, boolean hasCaughtUp) {
         caughtUp = hasCaughtUp;
-        restless = needsTicks;
         boolean isNew = !now.equals(leadership);
         if (isNew) {
             leadership = now;
@@ -177,11 +197,6 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     long stableOffset() {
         return stableOffset;
-    }
-
-    /** Whether {@link ReplicaDriver#tick} has to be called now and then. */
-    boolean needsTicks() {
-        return restless;
     }
 
     // Called by the node.
@@ -220,9 +235,10 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         return Optional.ofNullable(driver).map(running -> running.state().self());
     }
 
-    /** The partition as its leader sees it; empty when this replica does not lead. Does not wait for the task line. */
+    /** The partition as its leader sees it; empty when this replica does not lead. Does not wait for the lane. */
     Optional<LedPartition> led() {
-        return Optional.ofNullable(leads() ? driver : null).flatMap(running -> running.led(System.nanoTime()));
+        return Optional.ofNullable(leads() ? driver : null)
+                .flatMap(running -> running.leader().led(System.nanoTime()));
     }
 
     /** Stops the replica; completes when its files are closed. */
@@ -251,7 +267,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     /** Stops the replica for good until the node restarts; another replica may lead. */
     @Override
     public void fail(String reason, @Nullable Throwable cause) {
-        synchronized (line) {
+        synchronized (this) {
             if (failure != null || closed) {
                 return;
             }
@@ -349,8 +365,8 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     /** The open log of a replica that runs without a failure; null when there is none. */
     @Nullable
     ReplicaLog servedLog() {
-        ReplicaDriver running = driver;
-        return running == null || closed || failure != null ? null : running.log();
+        ReplicaDriver running = running();
+        return running == null ? null : running.log();
     }
 
     @Override
@@ -413,80 +429,24 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     }
 
     @Override
-    public Collection<ProducerEntry> producers() {
-        return ask(running -> running.log().producers().copy().entries()).join().orElse(List.of());
+    public CompletableFuture<Collection<ProducerEntry>> producers() {
+        return ask(running -> running.log().producers().copy().entries()).thenApply(known -> known.orElse(List.of()));
     }
 
     @Override
     public CompletableFuture<AppendOutcome> append(
             ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable release) {
-        CompletableFuture<AppendOutcome> appended = intake.take(batch, config, validator, valid -> {
-            PendingAppend pending = new PendingAppend(
-                    valid,
-                    new PendingAppend.Origin.Client(producer),
-                    acks,
-                    counted(valid, batch, release),
-                    new CompletableFuture<>());
-            line.execute(() -> lead(pending));
-            return pending.outcome();
-        });
-        appended.whenComplete((outcome, error) -> {
-            if (!(outcome instanceof AppendOutcome.Appended)) {
-                release.run();
-            }
-        });
-        return appended;
+        return appends.append(batch, acks, producer, validator, release);
     }
 
     @Override
     public CompletableFuture<AppendOutcome> endTransaction(TransactionEnd end) {
-        ByteBuffer marker = TransactionMarker.of(end, environment.clockMs().getAsLong());
-        PendingAppend pending = new PendingAppend(
-                new BatchCheck.Valid(BatchHeader.parse(marker, 0), marker, BatchCheck.NO_TIME),
-                new PendingAppend.Origin.Marker(end),
-                Acks.MAJORITY,
-                () -> {},
-                new CompletableFuture<>());
-        line.execute(() -> lead(pending));
-        return pending.outcome();
-    }
-
-    private void lead(PendingAppend append) {
-        ReplicaDriver running = driver;
-        String reason = failure;
-        Optional<String> backlog = remote.refusal();
-        if (running == null || reason != null || closed) {
-            append.refuse(
-                    reason == null ? AppendRefusal.CLOSED : AppendRefusal.STORAGE_FAILED,
-                    this + " " + (reason == null ? "is not open" : reason));
-        } else if (config.tiering().needsRepair()) {
-            append.refuse(AppendRefusal.NOT_LEADER, this + " is being repaired from the remote storage");
-        } else if (append.origin() instanceof PendingAppend.Origin.Client && backlog.isPresent()) {
-            // Markers pass: uploads may be waiting for the end of a transaction.
-            append.refuse(AppendRefusal.STORAGE_FAILED, backlog.get());
-        } else {
-            running.lead(append);
-        }
-    }
-
-    /**
-     * Counts the memory of a batch that the topic's settings have changed: the changed one is held beside the original, for
-     * as long.
-     */
-    private Runnable counted(BatchCheck.Valid stored, ByteBuffer sent, Runnable release) {
-        if (stored.bytes() == sent) {
-            return release;
-        }
-        Runnable giveBack = environment.unpacking().hold(stored.bytes().remaining());
-        return () -> {
-            giveBack.run();
-            release.run();
-        };
+        return appends.endTransaction(end);
     }
 
     @Override
     public Optional<String> insyncDelay() {
-        return ask(ReplicaDriver::insyncDelay).join().flatMap(delay -> delay);
+        return Optional.ofNullable(driver).flatMap(running -> running.leader().insyncDelay());
     }
 
     @Override
@@ -496,12 +456,12 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     CompletableFuture<TrimOutcome> trimLocally(long offset) {
         CompletableFuture<TrimOutcome> outcome = new CompletableFuture<>();
-        line.execute(() -> {
+        execute(() -> {
             ReplicaDriver running = driver;
             if (running == null || failure != null) {
                 outcome.complete(new TrimOutcome.Refused(AppendRefusal.NOT_LEADER, this + " does not run"));
             } else {
-                running.trimTo(offset, outcome);
+                running.leader().trimTo(offset, outcome);
             }
         });
         return outcome;
@@ -554,7 +514,8 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     @Override
     public Optional<CommitStatus> commitStatus() {
-        return Optional.ofNullable(leads() ? driver : null).flatMap(ReplicaDriver::commitStatus);
+        return Optional.ofNullable(leads() ? driver : null)
+                .flatMap(running -> running.leader().commitStatus());
     }
 
     @Override

@@ -5,11 +5,13 @@ record LogOwner(LocalReplica replica, ChangedReplicas.Flag written) implements R
     @Override
     public void flushed(long startOffset, long endOffset, int truncations) {
         written.set();
-        replica.inLine(running -> running.flushed(startOffset, endOffset, truncations));
+        replica.post(running -> running.flushed(startOffset, endOffset, truncations));
     }
 
     @Override
-    public void wake() {}
+    public void wake() {
+        replica.lane().wake();
+    }
 
     @Override
     public void failed(String reason, Throwable cause) {

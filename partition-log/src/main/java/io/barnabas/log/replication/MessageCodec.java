@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *   {@link ProducerSnapshot}
  * </pre>
  *
+ * A frame is one message, or from feature level 6 on those of a round: {@link #ROUND}, and then each message behind its size (4).
+ *
  * A new field comes last, where releases from 0.2 on ignore it. {@link Message.Records} and {@link Message.BeginEpoch} have
  * no such place, and earlier releases take a longer message for a broken connection: then the field needs a message of a new
  * kind, which every release ignores.
@@ -29,6 +31,9 @@ final class MessageCodec {
 
     /** Stands where a message has its kind, and marks a node's heartbeat; the id of the node's process (16) follows. */
     private static final byte BEAT = 0x7F;
+
+    /** Stands where a message has its kind, and marks a frame of several messages. */
+    private static final byte ROUND = 0x7E;
 
     private static final int COMMON = 1 + 16 + 8 + 8 + 4 + 8;
     private static final int START = 4 + 8;
@@ -84,6 +89,34 @@ final class MessageCodec {
         return frame.hasRemaining() && frame.get(at) == BEAT
                 ? Optional.of(new UUID(frame.getLong(at + 1), frame.getLong(at + 1 + Long.BYTES)))
                 : Optional.empty();
+    }
+
+    /** Returns what stands before a message of a size in the frame of a round. */
+    static ByteBuffer roundPrefix(boolean isFirst, int size) {
+        ByteBuffer prefix = ByteBuffer.allocate(1 + Integer.BYTES).put(ROUND).putInt(size);
+        return prefix.position(isFirst ? 0 : 1);
+    }
+
+    /**
+     * Splits a frame into its messages.
+     *
+     * @throws IllegalArgumentException when their sizes do not add up to the frame's
+     */
+    static List<ByteBuffer> messagesOf(ByteBuffer frame) {
+        if (!frame.hasRemaining() || frame.get(frame.position()) != ROUND) {
+            return List.of(frame);
+        }
+        List<ByteBuffer> messages = new ArrayList<>();
+        for (int at = frame.position() + 1; at < frame.limit(); ) {
+            int left = frame.limit() - at - Integer.BYTES;
+            int size = left < 0 ? -1 : frame.getInt(at);
+            if (size < 0 || size > left) {
+                throw new IllegalArgumentException("a frame of messages that is cut short");
+            }
+            messages.add(frame.slice(at + Integer.BYTES, size));
+            at += Integer.BYTES + size;
+        }
+        return messages;
     }
 
     /**

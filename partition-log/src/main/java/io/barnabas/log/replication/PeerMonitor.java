@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,9 +29,12 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
 
     private final int nodeId;
     private final ReplicaNetwork network;
-    private final long electionTimeoutNs;
+    private final Lanes lanes;
     private final Map<UUID, LocalReplica> replicas;
     private final FailureDetector watch;
+    /** The nodes that are alive by {@link #watch}, for readers that must not wait for its lock. */
+    private final Set<Integer> alive = ConcurrentHashMap.newKeySet();
+
     private final ByteBuffer beat;
     private final Set<Integer> connected = ConcurrentHashMap.newKeySet();
     /** When the last frame from each node was read. */
@@ -46,10 +50,10 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             Thread.ofPlatform().daemon().name("replica-clock").factory());
     private int ticks;
 
-    PeerMonitor(int nodeId, ReplicaNetwork network, long peerTimeoutMs, Map<UUID, LocalReplica> replicas) {
+    PeerMonitor(int nodeId, ReplicaNetwork network, Lanes lanes, long peerTimeoutMs, Map<UUID, LocalReplica> replicas) {
         this.nodeId = nodeId;
         this.network = network;
-        this.electionTimeoutNs = TimeUnit.MILLISECONDS.toNanos(peerTimeoutMs);
+        this.lanes = lanes;
         this.longestNapNs =
                 TimeUnit.MILLISECONDS.toNanos(Math.max(peerTimeoutMs - TICKS_PER_BEAT * TICK_MS, peerTimeoutMs / 2));
         this.replicas = replicas;
@@ -68,12 +72,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
 
     /** Whether a node is alive, as far as it is heard; this one always is. */
     boolean isAlive(int node) {
-        if (node == nodeId) {
-            return true;
-        }
-        synchronized (watch) {
-            return watch.isAlive(node);
-        }
+        return node == nodeId || alive.contains(node);
     }
 
     /**
@@ -87,57 +86,56 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     private void tick() {
         try {
             if (!isAwake()) {
-                replicas.values().forEach(replica -> replica.inLine(ReplicaDriver::wokeFromPause));
+                tellAll(ReplicaDriver::wokeFromPause);
             }
             lookedNs = System.nanoTime();
             ticks++;
-            boolean beats = ticks % TICKS_PER_BEAT == 0;
-            if (beats) {
+            if (ticks % TICKS_PER_BEAT == 0) {
                 connected.forEach(this::beat);
             }
             List<Integer> silent;
             synchronized (watch) {
                 readMs.forEach(watch::read);
                 silent = watch.silent(nowMs());
+                silent.forEach(alive::remove);
             }
             silent.forEach(node -> {
                 LOG.warn("node {} sends no heartbeats any more", node);
                 network.forsake(node);
                 lost(node);
             });
-            long nowNs = System.nanoTime();
-            // With thousands of elections at the same time, replicas would else ask again before their first vote
-            // requests are read.
-            boolean mayAsk = !network.isJammed();
-            for (LocalReplica replica : replicas.values()) {
-                if (replica.needsTicks() && mayAsk || beats && replica.leads()) {
-                    replica.inLine(running -> running.tick(nowNs, electionTimeoutNs));
-                }
-            }
+            lanes.tick();
         } catch (RuntimeException e) {
             LOG.error("looking after the partitions without a leader failed", e);
         }
     }
 
     private void beat(int node) {
-        network.tell(node, beat.duplicate());
+        network.beat(node, beat.duplicate());
+    }
+
+    private void tellAll(Consumer<ReplicaDriver> event) {
+        replicas.values().forEach(replica -> replica.post(event));
+        lanes.wake();
     }
 
     private void lost(int node) {
-        long nowNs = System.nanoTime();
-        replicas.values().forEach(replica -> replica.inLine(running -> running.lost(node, nowNs, electionTimeoutNs)));
+        tellAll(running -> running.lost(node, System.nanoTime()));
     }
 
     @Override
     public void connected(int node) {
         connected.add(node);
         beat(node);
-        replicas.values().forEach(replica -> replica.inLine(running -> running.connected(node)));
+        tellAll(running -> running.connected(node));
+        for (int lane = 0; lane < lanes.size(); lane++) {
+            ready(node, lane);
+        }
     }
 
     @Override
     public void disconnected(int node) {
-        replicas.values().forEach(replica -> replica.inLine(running -> running.disconnected(node)));
+        tellAll(running -> running.disconnected(node));
     }
 
     @Override
@@ -145,16 +143,15 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         connected.remove(node);
         synchronized (watch) {
             watch.gone(node);
+            alive.remove(node);
         }
         LOG.info("the process of node {} has ended", node);
         lost(node);
     }
 
     @Override
-    public void ready(int node) {
-        replicas.values().stream()
-                .filter(LocalReplica::leads)
-                .forEach(replica -> replica.inLine(running -> running.ready(node)));
+    public void ready(int node, int lane) {
+        lanes.ready(node, lane);
     }
 
     @Override
@@ -166,9 +163,22 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             return;
         }
         readMs.put(from, nowMs());
-        if (!MessageCodec.knows(frame)) {
-            byte kind = frame.get(frame.position());
-            release.run();
+        FrameHolders holders = new FrameHolders(release);
+        Runnable read = holders.hold();
+        try {
+            for (ByteBuffer message : MessageCodec.messagesOf(frame)) {
+                deliver(from, message, holders);
+            }
+        } catch (IllegalArgumentException e) {
+            LOG.warn("node {} sent {}", from, e.getMessage());
+        } finally {
+            read.run();
+        }
+    }
+
+    private void deliver(int from, ByteBuffer message, FrameHolders holders) {
+        if (!MessageCodec.knows(message)) {
+            byte kind = message.get(message.position());
             if (passedOver.add(kind)) {
                 LOG.warn(
                         "messages of kind {}, which node {} sends, are ignored: this node runs an older release",
@@ -177,26 +187,19 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             }
             return;
         }
-        Envelope letter;
-        try {
-            letter = MessageCodec.decode(from, nodeId, frame);
-        } catch (IllegalArgumentException e) {
-            release.run();
-            LOG.warn("node {} sent {}", from, e.getMessage());
-            return;
-        }
+        Envelope letter = MessageCodec.decode(from, nodeId, message);
         LocalReplica replica = replicas.get(letter.partition());
-        if (replica == null || replica.self().filter(letter.to()::equals).isEmpty()) {
-            release.run();
-            return;
+        if (replica != null && replica.self().filter(letter.to()::equals).isPresent()) {
+            Runnable release = letter.rest().hasRemaining() ? holders.hold() : () -> {};
+            replica.inLine(running -> running.hear(letter.from(), letter.message(), letter.rest(), release));
         }
-        replica.inLine(running -> running.hear(letter.from(), letter.message(), letter.rest(), release));
     }
 
     private void heard(int from, UUID process) {
         boolean another;
         synchronized (watch) {
             another = watch.heard(from, process, nowMs());
+            alive.add(from);
         }
         if (another) {
             LOG.info("node {} has restarted", from);

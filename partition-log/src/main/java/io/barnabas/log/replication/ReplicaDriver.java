@@ -2,13 +2,8 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
-import io.barnabas.log.CommitStatus;
-import io.barnabas.log.LedPartition;
-import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.log.ReplicaStatus;
-import io.barnabas.log.TrimOutcome;
-import io.barnabas.log.replication.rules.CommitWatch;
 import io.barnabas.log.replication.rules.Effect;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.Members;
@@ -19,25 +14,19 @@ import io.barnabas.log.replication.rules.ReplicaState;
 import io.barnabas.log.replication.rules.ReplicaState.Following;
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
 import io.barnabas.log.replication.rules.StoredState;
-import io.barnabas.log.rules.BatchHeader;
-import io.barnabas.log.rules.SequenceCheck;
-import io.barnabas.log.rules.TransactionPermit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Carries out what {@link ReplicaRules} decide for one replica. Events and their effects are handled one after the other on
- * the replica's {@link TaskLine}: what must be durable before other replicas learn of it holds up all that follows, clients'
+ * the replica's {@link Lane}: what must be durable before other replicas learn of it holds up all that follows, clients'
  * batches too.
  */
 final class ReplicaDriver {
@@ -54,25 +43,23 @@ final class ReplicaDriver {
 
     private final LocalReplica replica;
     private final ReplicaEnvironment environment;
-    private final TaskLine line;
+    private final Lane lane;
+    private final Ticker ticker;
     private final ReplicaLog log;
     private final ElectionTimer watch;
-    private final CommitWatch commits = new CommitWatch();
+    private final LeaderRole leader;
     private final Deque<QueuedStep> steps = new ArrayDeque<>();
-    private final TransactionGate gate = new TransactionGate(this::append, this::inTurn);
-    /** Written on the task line only, read by other threads too. */
+    /** Written on the lane only, read by other threads too. */
     private volatile ReplicaState state;
 
-    private volatile @Nullable LeaderTerm lead;
     private boolean storing;
+    /** Whether the replica is among those that the {@link #ticker} ticks next. */
+    private boolean isTickDue;
     /** The answer to clients' batches since the replica has stopped; null while it runs. */
     private AppendOutcome.@Nullable Refused stopped;
 
     /** The high watermark that the leader has told this follower. */
     private volatile long leaderWatermark = UNKNOWN;
-
-    /** The epoch in which this replica leads and commits nothing although records wait; -1 while it commits. */
-    private volatile int stalledEpoch = -1;
 
     /** @param due the effects of the replica's creation */
     ReplicaDriver(
@@ -83,14 +70,16 @@ final class ReplicaDriver {
             List<Effect> due) {
         this.replica = replica;
         this.environment = environment;
-        this.line = replica.line();
+        this.lane = replica.lane();
+        this.ticker = environment.lanes().tickerOf(replica.partitionId());
         this.log = log;
         this.state = state;
         this.watch = new ElectionTimer(this, replica, environment);
+        this.leader = new LeaderRole(this, replica, environment, log);
         due.forEach(effect -> steps.add(new QueuedStep.Take(effect, Payload.NOTHING)));
     }
 
-    // Everything below is called on the replica's task line, unless it says otherwise.
+    // Everything below is called on the replica's lane, unless it says otherwise.
 
     /** Decides about an event, and carries out its effects as soon as their turn comes. */
     void happen(Event event) {
@@ -98,6 +87,7 @@ final class ReplicaDriver {
     }
 
     private void happen(Event event, Payload payload) {
+        assert lane.isCurrent() : replica + " is used outside of its lane";
         if (stopped != null) {
             payload.release();
             return;
@@ -105,8 +95,8 @@ final class ReplicaDriver {
         long wantedStart = state.wantedStart();
         ReplicaRules.Step decided = ReplicaRules.step(state, event);
         state = decided.state();
-        if (lead != null && state.wantedStart() > wantedStart) {
-            lead.watermarkChanged();
+        if (state.wantedStart() > wantedStart) {
+            leader.ifElected(LeaderTerm::watermarkChanged);
         }
         for (Effect effect : decided.effects()) {
             if (effect instanceof Effect.Store
@@ -130,7 +120,7 @@ final class ReplicaDriver {
         while (!storing && !steps.isEmpty()) {
             switch (steps.remove()) {
                 case QueuedStep.Take(Effect effect, Payload payload) -> take(effect, payload);
-                case QueuedStep.Append(PendingAppend append) -> gate.arrive(append);
+                case QueuedStep.Append(PendingAppend append) -> leader.arrive(append);
                 case QueuedStep.Run(Runnable task) -> task.run();
             }
         }
@@ -163,32 +153,20 @@ final class ReplicaDriver {
             }
             case Effect.Trim(long startOffset) -> log.trim(startOffset);
             case Effect.Send(ReplicaId to, Message message) -> send(to, message);
-            case Effect.Stream(ReplicaId to, long from) -> {
-                if (lead != null) {
-                    FollowerStream stream = new FollowerStream(replica, this, environment, lead.epoch(), to, from);
-                    lead.stream(stream);
-                    lead.watermarkChanged();
-                    stream.goOn();
-                }
+            case Effect.Stream(ReplicaId to, long from) -> leader.stream(to, from);
+            case Effect.Commit(long highWatermark) -> {
+                showCommitted(highWatermark);
+                leader.ifElected(term -> term.committed(highWatermark));
             }
-            case Effect.Commit(long highWatermark) -> committed(highWatermark);
-            case Effect.Elected(int epoch) -> {
-                LOG.debug("{}: leads epoch {} from offset {}", replica, epoch, log.endOffset());
-                lead = new LeaderTerm(epoch, log.endOffset());
-            }
-            case Effect.Ready(int epoch) -> {
-                if (lead != null && !lead.isServing()) {
-                    lead.serve();
+            case Effect.Elected(int epoch) -> leader.elected(epoch);
+            case Effect.Ready ready -> {
+                if (leader.serve()) {
                     show();
                     environment.elected().accept(replica);
                 }
             }
-            case Effect.LeadershipLost deposed -> endLead("lost the lead");
-            case Effect.ChangeCanEnd(long generation) -> {
-                if (lead != null) {
-                    lead.changeCanEnd(generation);
-                }
-            }
+            case Effect.LeadershipLost deposed -> leader.end(AppendRefusal.NOT_LEADER, replica + " lost the lead");
+            case Effect.ChangeCanEnd(long generation) -> leader.ifElected(term -> term.changeCanEnd(generation));
         }
     }
 
@@ -197,23 +175,22 @@ final class ReplicaDriver {
         if (message instanceof Message.Records) {
             // The message speaks of records that were sent before, and must not overtake them.
             submit();
-            environment.network().stream(to.node(), List.of(encoded));
+            lane.outbox().stream(to.node(), encoded, List.of());
         } else if (message instanceof Message.BeginEpoch lead && lead.forNewLog()) {
             // The message may be long, and others must not wait behind it.
-            environment.network().stream(
+            lane.outbox().stream(
                     to.node(),
-                    List.of(
-                            encoded,
-                            log.beginningAt(lead.startOffset(), MOST_TOLD).encode()));
+                    encoded,
+                    List.of(log.beginningAt(lead.startOffset(), MOST_TOLD).encode()));
         } else {
-            environment.network().tell(to.node(), encoded);
+            lane.outbox().tell(to.node(), encoded);
         }
     }
 
     /** Holds up all later steps until the disk has written. */
     private void awaitDisk(CompletableFuture<Void> durable) {
         storing = true;
-        durable.whenComplete((done, error) -> line.execute(() -> {
+        durable.whenComplete((done, error) -> replica.execute(() -> {
             storing = false;
             if (error != null) {
                 replica.fail("cannot write: " + error.getMessage(), error);
@@ -223,13 +200,6 @@ final class ReplicaDriver {
         }));
     }
 
-    private void committed(long highWatermark) {
-        showCommitted(highWatermark);
-        if (lead != null) {
-            lead.committed(highWatermark);
-        }
-    }
-
     /**
      * Publishes the high watermark and the last stable offset. Other replicas may have a transaction marker on their disks
      * before this one has; only then does this one know what was aborted.
@@ -237,13 +207,6 @@ final class ReplicaDriver {
     private void showCommitted(long highWatermark) {
         long written = Math.min(highWatermark, log.segments().logEndOffset());
         replica.committed(highWatermark, log.producers().stableOffset(written));
-    }
-
-    private void endLead(String reason) {
-        if (lead != null) {
-            lead.end(AppendRefusal.NOT_LEADER, replica + " " + reason);
-            lead = null;
-        }
     }
 
     // Messages.
@@ -274,8 +237,8 @@ final class ReplicaDriver {
         if (message instanceof Message.VoteRequest ask) {
             watch.asked(ask);
         }
-        if (lead != null && message instanceof Message.Synced) {
-            followed(lead);
+        if (message instanceof Message.Synced) {
+            leader.followed();
         }
     }
 
@@ -300,14 +263,6 @@ final class ReplicaDriver {
         }
     }
 
-    /** Completes trims and a transfer of leadership that have waited for replicas to progress. */
-    private void followed(LeaderTerm term) {
-        if (term.awaitsTrims()) {
-            term.trimmed(state.log().startOffset());
-        }
-        tryHandOver(term);
-    }
-
     // The log.
 
     /** Notes that the log is durable between two offsets, after a number of truncations. */
@@ -316,13 +271,13 @@ final class ReplicaDriver {
         showCommitted(replica.highWatermark());
         long start = state.log().startOffset();
         happen(new Event.Flushed(startOffset, endOffset, truncations));
-        if (lead != null) {
-            lead.synced(state.log().syncedOffset());
+        leader.ifElected(term -> {
+            term.synced(state.log().syncedOffset());
             if (state.log().startOffset() > start) {
-                lead.watermarkChanged();
+                term.watermarkChanged();
             }
-            followed(lead);
-        }
+        });
+        leader.followed();
     }
 
     // Clients.
@@ -342,177 +297,35 @@ final class ReplicaDriver {
     }
 
     /** Runs a task after all steps that are due. May be called by any thread. */
-    private void inTurn(Runnable task) {
-        line.execute(() -> add(new QueuedStep.Run(task)));
+    void inTurn(Runnable task) {
+        replica.execute(() -> add(new QueuedStep.Run(task)));
     }
 
-    private void append(PendingAppend append, Optional<TransactionPermit> permit) {
-        LeaderTerm term = servingTerm();
-        if (term == null || term.successor().isPresent()) {
-            append.turnAway(new AppendOutcome.Refused(AppendRefusal.NOT_LEADER, replica + " does not lead"));
-            return;
-        }
-        if (append.acks() == PartitionReplica.Acks.MAJORITY && reachable() < state.minInsyncReplicas()) {
-            append.turnAway(new AppendOutcome.Refused(AppendRefusal.NOT_ENOUGH_REPLICAS, tooFew()));
-            return;
-        }
-        switch (append.check(log.producers(), permit, term.epoch(), log.endOffset())) {
-            case SequenceCheck.Next next -> store(append, term);
-            case SequenceCheck.Duplicate twin -> {
-                append.release().run();
-                // The first batch may still be lost while it has too few copies, so the duplicate waits for them too.
-                term.answer(
-                        append,
-                        twin.lastOffset() + 1,
-                        new AppendOutcome.Duplicate(twin.baseOffset(), logStartOffset()),
-                        state);
-            }
-            case SequenceCheck.NotInTransaction unknown ->
-                gate.hold(append, new TransactionPermit(term.epoch(), log.endOffset()));
-            case SequenceCheck.Wrong wrong -> append.turnAway(Refusals.of(wrong));
-        }
-    }
-
-    private void store(PendingAppend append, LeaderTerm term) {
-        BatchHeader header = append.batch().header().placedAt(log.endOffset(), term.epoch());
-        write(new LogBatch(header, append.batch().bytes(), append.release()));
+    /** Appends a batch to the leader's log. */
+    void appendAsLeader(LogBatch batch) {
+        write(batch);
         state = ReplicaRules.step(state, new Event.Appended(log.endOffset())).state();
-        term.answer(
-                append,
-                header.nextOffset(),
-                new AppendOutcome.Appended(
-                        header.baseOffset(), logStartOffset(), append.batch().logAppendTimeMs()),
-                state);
     }
 
-    private long logStartOffset() {
-        return replica.remote().startOffset(state.log().startOffset());
-    }
-
-    /** Appends a batch to the log. Batches that were read together share one frame to each follower, and one sync. */
+    /** Appends a batch to the log. The batches of a round share one frame to each follower, and one sync. */
     private void write(LogBatch batch) {
         if (log.append(batch)) {
-            environment.network().afterReads(() -> line.execute(this::submit));
+            lane.atEndOfRound(() -> replica.guard(this::submit));
         }
     }
 
     private void submit() {
         // Followers come first: once a batch is written it has to be read from the file.
-        Optional.ofNullable(servingTerm()).ifPresent(LeaderTerm::grown);
-        log.submit().wake();
+        leader.grown();
+        lane.wakeAtEndOfRound(log.submit());
     }
 
-    private String tooFew() {
-        return replica + " has " + reachable() + " reachable replicas in sync, min.insync.replicas asks for "
-                + state.minInsyncReplicas();
-    }
-
-    /** Whether this replica leads and serves clients, by the rules and by the effects carried out so far. */
-    boolean leads() {
-        return servingTerm() != null;
-    }
-
-    /** The term in which this replica leads and serves clients; null when it does not. */
-    private @Nullable LeaderTerm servingTerm() {
-        boolean serves = lead != null
-                && lead.isServing()
-                && state.role() instanceof Leading
-                && state.stored().currentEpoch() == lead.epoch();
-        return serves ? lead : null;
-    }
-
-    /** The number of current members whose nodes are alive. */
-    private int reachable() {
-        return (int) members().current().stream()
-                .filter(member -> environment.isAlive().test(member.node()))
-                .count();
+    LeaderRole leader() {
+        return leader;
     }
 
     Members members() {
         return state.stored().members();
-    }
-
-    void trimTo(long wanted, CompletableFuture<TrimOutcome> outcome) {
-        LeaderTerm term = servingTerm();
-        if (term == null) {
-            outcome.complete(new TrimOutcome.Refused(AppendRefusal.NOT_LEADER, replica + " does not lead"));
-            return;
-        }
-        long committed = state.highWatermark();
-        long start = wanted == PartitionReplica.HIGH_WATERMARK ? committed : wanted;
-        if (start < 0 || start > committed) {
-            outcome.complete(new TrimOutcome.OutOfRange(committed));
-            return;
-        }
-        term.trimAt(Math.max(start, state.log().startOffset()), outcome);
-        happen(new Event.Trim(start));
-        followed(term);
-    }
-
-    // Leadership.
-
-    /** Transfers leadership to the replica on another node; completes when this replica does not lead any more. */
-    void handOver(int node, CompletableFuture<Void> done) {
-        Optional<ReplicaId> to = members().current().stream()
-                .filter(member -> member.node() == node)
-                .findFirst();
-        LeaderTerm term = servingTerm();
-        if (term == null || to.isEmpty() || term.successor().isPresent()) {
-            done.completeExceptionally(new IOException(replica + " cannot transfer its leadership to node " + node
-                    + (term != null
-                            ? ": that one is not in sync, or a transfer is under way"
-                            : ": it is not the leader")));
-            return;
-        }
-        term.handOver(to.get(), done);
-        done.whenComplete((given, error) -> line.execute(term::keep));
-        tryHandOver(term);
-    }
-
-    private void tryHandOver(LeaderTerm term) {
-        term.successor().ifPresent(to -> happen(new Event.TransferLeadership(to)));
-    }
-
-    /**
-     * Transfers leadership to the live member that has most of the log; completes when that is done, or at once when there
-     * is none.
-     */
-    void resign(CompletableFuture<Void> done) {
-        Optional<ReplicaId> next = state.mostComplete(environment.isAlive());
-        if (next.isEmpty() || !leads()) {
-            done.complete(null);
-        } else {
-            handOver(next.get().node(), done);
-        }
-    }
-
-    /** The partition as this leader sees it; empty when this replica does not lead. May be called by any thread. */
-    Optional<LedPartition> led(long nowNs) {
-        LeaderTerm term = lead;
-        ReplicaState now = state;
-        return term != null
-                        && term.isServing()
-                        && term.epoch() == now.stored().currentEpoch()
-                        && now.role() instanceof Leading leading
-                ? Optional.of(term.view(now, leading.synced(), environment.isAlive(), nowNs))
-                : Optional.empty();
-    }
-
-    /** Returns the ability to commit; empty when this replica does not lead. May be called by any thread. */
-    Optional<CommitStatus> commitStatus() {
-        ReplicaState now = state;
-        if (!(now.role() instanceof Leading leading)) {
-            return Optional.empty();
-        }
-        Set<ReplicaId> voters = now.stored().members().current();
-        Set<Integer> reached = voters.stream()
-                .filter(voter -> voter.equals(now.self()) || leading.synced().containsKey(voter))
-                .map(ReplicaId::node)
-                .filter(environment.isAlive()::test)
-                .collect(Collectors.toSet());
-        int epoch = now.stored().currentEpoch();
-        int required = Math.max(voters.size() / 2 + 1, now.minInsyncReplicas());
-        return Optional.of(new CommitStatus(epoch, reached, required, stalledEpoch == epoch));
     }
 
     /** How far this learner has caught up with the leader. */
@@ -523,19 +336,37 @@ final class ReplicaDriver {
                 log.startOffset(), end, target, log.segments().sizeInBytes());
     }
 
+    /**
+     * Handles a tick of the {@link Ticker}, and asks for the next one if something is still outstanding.
+     *
+     * @param mayAsk whether a replica without a leader may send messages now
+     */
+    void ticked(long nowNs, boolean mayAsk) {
+        if (mayAsk || state.isSettled()) {
+            replica.guard(() -> tick(nowNs));
+        }
+        isTickDue = stopped == null && (!state.isSettled() || leader.isBusy());
+        if (isTickDue) {
+            ticker.add(this);
+        }
+    }
+
     /** Does what is due because time passes: elections, stepping down, and telling followers the high watermark. */
-    void tick(long nowNs, long electionTimeoutNs) {
-        if (stopped != null) {
-            return;
+    private void tick(long nowNs) {
+        if (stopped == null) {
+            watch.tick(nowNs, ticker.electionTimeoutNs());
+            leader.tick(nowNs);
         }
-        watch.tick(nowNs, electionTimeoutNs);
-        if (lead != null) {
-            int epoch = lead.epoch();
-            stalledEpoch = commits.isStalled(epoch, state.highWatermark(), log.endOffset(), nowNs) ? epoch : -1;
-        }
-        if (lead != null && lead.hasUnsentWatermark() && state.role() instanceof Leading) {
-            lead.watermarkSent();
-            happen(new Event.Remind());
+    }
+
+    /** Asks for a tick. The time since the last one does not count against the leader: nothing was outstanding. */
+    private void wantTick() {
+        if (!isTickDue) {
+            isTickDue = true;
+            ticker.add(this);
+            long nowNs = System.nanoTime();
+            watch.wasIdle(nowNs);
+            leader.wasIdle(nowNs);
         }
     }
 
@@ -560,15 +391,16 @@ final class ReplicaDriver {
     }
 
     /** Handles the loss of another node, which has fallen silent or whose process has ended. */
-    void lost(int node, long nowNs, long electionTimeoutNs) {
+    void lost(int node, long nowNs) {
         if (state.role() instanceof Following follower
-                && follower.leader().filter(leader -> leader.node() == node).isPresent()) {
+                && follower.leader().filter(followed -> followed.node() == node).isPresent()) {
             happen(new Event.LeaderLost());
         }
-        if (lead != null && lead.isWaitedFor() && reachable() < state.minInsyncReplicas()) {
-            lead.refuseWaiting(AppendRefusal.NOT_ENOUGH_REPLICAS_AFTER_APPEND, tooFew());
+        leader.lostNode();
+        if (state.role() instanceof Leading) {
+            wantTick();
         }
-        tick(nowNs, electionTimeoutNs);
+        tick(nowNs);
     }
 
     void connected(int node) {
@@ -581,24 +413,6 @@ final class ReplicaDriver {
         members().all().stream()
                 .filter(member -> member.node() == node)
                 .forEach(member -> happen(new Event.Disconnected(member)));
-    }
-
-    void ready(int node) {
-        if (lead != null) {
-            lead.ready(node);
-        }
-    }
-
-    /**
-     * Why appends are not answered though the leader has the records; empty when none waits for more replicas than a
-     * majority.
-     */
-    Optional<String> insyncDelay() {
-        boolean aboveMajority = state.minInsyncReplicas() > members().current().size() / 2 + 1;
-        return lead != null && lead.isWaitedFor() && aboveMajority
-                ? Optional.of("not all of the " + state.minInsyncReplicas()
-                        + " replicas that min.insync.replicas asks for have it")
-                : Optional.empty();
     }
 
     ReplicaState state() {
@@ -620,13 +434,10 @@ final class ReplicaDriver {
         state = down.state();
         // The other replicas are told even when the disk holds up all else.
         down.effects().stream().filter(Effect.Send.class::isInstance).forEach(effect -> take(effect, Payload.NOTHING));
-        if (lead != null) {
-            lead.end(reason, message);
-            lead = null;
-        }
+        leader.end(reason, message);
         steps.forEach(step -> step.drop(answer));
         steps.clear();
-        gate.close(answer);
+        leader.stop(answer);
         show();
     }
 
@@ -637,12 +448,15 @@ final class ReplicaDriver {
         if (settled) {
             watch.rest();
         }
+        if (stopped == null && (!settled || state.role() instanceof Leading)) {
+            wantTick();
+        }
+        boolean leads = leader.leads();
         replica.show(
                 state.role() instanceof Leading
-                        ? new Leadership(environment.nodeId(), epoch, leads())
+                        ? new Leadership(environment.nodeId(), epoch, leads)
                         : new Leadership(state.leader().map(ReplicaId::node).orElse(-1), epoch, false),
                 // Not the synced offset: under load that of the slowest disk is always behind the watermark.
-                leads() || settled && state.log().endOffset() >= leaderWatermark,
-                !settled || lead != null && lead.hasUnsentWatermark());
+                leads || settled && state.log().endOffset() >= leaderWatermark);
     }
 }

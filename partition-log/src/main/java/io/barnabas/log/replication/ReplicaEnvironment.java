@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
  * @param readers runs the reads of clients that may wait for the disk
  * @param blocking runs other tasks that may wait for the disk
  * @param clockMs wall clock in epoch milliseconds
- * @param network reaches the other nodes' replicas
+ * @param lanes the event loops on which replicas run
  * @param copier runs the reads of the log for learners
  * @param copying limits how fast the log is sent to all learners together
  * @param throttle limits that further for the partitions of a throttled reassignment
@@ -49,7 +49,7 @@ record ReplicaEnvironment(
         ReadThreads readers,
         Executor blocking,
         LongSupplier clockMs,
-        ReplicaNetwork network,
+        Lanes lanes,
         Executor copier,
         IoThrottle copying,
         ReplicationThrottle throttle,

@@ -84,10 +84,11 @@ public final class ReplicaHost implements PartitionHost {
         this.config = config;
         this.dynamic = config.dynamic();
         this.directories = directories;
-        this.neighbours = new PeerMonitor(config.nodeId(), config.network(), config.peerTimeoutMs(), replicas);
-        DecompressionBudget unpacking = new DecompressionBudget(config.unpacking());
         LogMetrics metrics = new LogMetrics();
-        this.disks = new DiskWriters(config, directories, metrics, () -> {});
+        Lanes lanes = new Lanes(config, metrics);
+        this.neighbours = new PeerMonitor(config.nodeId(), config.network(), lanes, config.peerTimeoutMs(), replicas);
+        DecompressionBudget unpacking = new DecompressionBudget(config.unpacking());
+        this.disks = new DiskWriters(config, directories, metrics, lanes::wake);
         this.environment = new ReplicaEnvironment(
                 config.nodeId(),
                 config.files(),
@@ -99,7 +100,7 @@ public final class ReplicaHost implements PartitionHost {
                 new ReadThreads(),
                 blocking,
                 System::currentTimeMillis,
-                config.network(),
+                lanes,
                 copier,
                 IoThrottle.of(() -> dynamic.catchUpBytesPerSecond()),
                 new ReplicationThrottle(),
@@ -416,7 +417,7 @@ public final class ReplicaHost implements PartitionHost {
         if (replica == null) {
             done.completeExceptionally(new IOException("no replica of partition " + id + " is here"));
         } else {
-            replica.inLine(running -> running.handOver(node, done));
+            replica.inLine(running -> running.leader().handOver(node, done));
         }
         return done.orTimeout(RESIGN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     }
@@ -439,7 +440,7 @@ public final class ReplicaHost implements PartitionHost {
         if (replica == null || !replica.leads()) {
             done.complete(null);
         } else {
-            replica.inLine(running -> running.resign(done));
+            replica.inLine(running -> running.leader().resign(done));
         }
         return done.orTimeout(RESIGN_TIMEOUT_MS, TimeUnit.MILLISECONDS).exceptionally(error -> {
             LOG.info("{}: the leadership was not transferred: {}", replica, error.toString());

@@ -201,7 +201,7 @@ final class ReplicaReads {
     }
 
     /**
-     * Notifies the watchers if an offset that readers see has moved. To be called on the replica's task line after each commit,
+     * Notifies the watchers if an offset that readers see has moved. To be called on the replica's lane after each commit,
      * truncation and trim, and after each write to the segments.
      */
     void offsetsMoved() {

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /**
  * Holds back the first batch of each transaction until the transaction's coordinator has noted the partition, and behind it
- * all that the producer sends, so that no batch overtakes another. Belongs to the replica's {@link TaskLine}.
+ * all that the producer sends, so that no batch overtakes another. Belongs to the replica's {@link Lane}.
  */
 final class TransactionGate {
 
@@ -33,7 +33,7 @@ final class TransactionGate {
      * Creates a gate that holds no batches.
      *
      * @param append appends a batch, or {@link #hold holds} it
-     * @param inTurn runs a task on the replica's task line after all that came before; may be called by any thread
+     * @param inTurn runs a task on the replica's lane after all that came before; may be called by any thread
      */
     TransactionGate(BiConsumer<PendingAppend, Optional<TransactionPermit>> append, Consumer<Runnable> inTurn) {
         this.append = append;

@@ -9,7 +9,7 @@
  * </pre>
  *
  * <p>All events and effects of one replica are handled one after the other on its {@link
- * io.barnabas.log.replication.TaskLine}, by the threads that bring them. No thread waits for the disk: what must be durable
+ * io.barnabas.log.replication.Lane}, by the threads that bring them. No thread waits for the disk: what must be durable
  * first holds up the steps that follow, not the thread.
  */
 @NullMarked

@@ -53,6 +53,14 @@ class GoldenMessagesTest {
                 PARTITION,
                 bytes(MessageCodec.beat(PARTITION)),
                 bytes -> MessageCodec.processOf(ByteBuffer.wrap(bytes)).orElseThrow()));
+        ByteBuffer one = ByteBuffer.wrap(new byte[] {1});
+        ByteBuffer two = ByteBuffer.wrap(new byte[] {2, 2});
+        samples.add(new GoldenBytes.Sample(
+                "Round",
+                List.of(one, two),
+                bytes(LaneTest.joined(
+                        List.of(MessageCodec.roundPrefix(true, 1), one, MessageCodec.roundPrefix(false, 2), two))),
+                bytes -> MessageCodec.messagesOf(ByteBuffer.wrap(bytes))));
         ProducerEntry producer =
                 new ProducerEntry(5, (short) 6, List.of(new ProducerEntry.Sent(0, 9, 80, 89)), 80, -1, 3, 1_234);
         samples.add(new GoldenBytes.Sample(

@@ -114,7 +114,10 @@ public final class NodeKeys {
             missing here must be that of a protocol itself.""");
     public static final Setting<Integer> NUM_NETWORK_THREADS =
             CLIENTS.add("num.network.threads", integer(1, 1024), 3, """
-            Event loops that serve the connections of clients.""");
+            The most lanes that serve connections of clients. On a machine with many lanes, set it to num.lanes.""");
+    public static final Setting<Integer> NUM_LANES = CLIENTS.add("num.lanes", integer(0, 32), 0, """
+            Event loops that run the partitions. Each has two connections to each other node. With 0 there is one for every two
+            processors, at most 16. Nodes may differ, but equal numbers save a hand-over between threads.""");
     public static final Setting<Integer> MAX_CONNECTIONS = CLIENTS.add("max.connections", integer(1), 10_000, """
             Connections of clients at one time, on all listeners together. Beyond that, those that have not sent a request yet
             are closed for new ones. A low limit of open files allows fewer, which the log says at the start. Kafka's own

@@ -1,9 +1,13 @@
 package io.barnabas.net.kafka;
 
 import io.barnabas.net.Sockets;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.MultithreadEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -11,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The threads that serve all Kafka clients of a node. */
+/** The threads that serve all Kafka clients of a node. Their event loops are the lanes, which the partitions run on too. */
 public final class KafkaEventLoops implements AutoCloseable {
 
     private static final long QUIET_MS = 0;
@@ -28,6 +32,7 @@ public final class KafkaEventLoops implements AutoCloseable {
     private final EventLoopGroup acceptor;
 
     private final EventLoopGroup group;
+    private final boolean ownsGroup;
     private final ExecutorService longWork = Executors.newFixedThreadPool(
             LONG_WORK_THREADS,
             Thread.ofPlatform().daemon().name("kafka-long-", 0).factory());
@@ -41,9 +46,34 @@ public final class KafkaEventLoops implements AutoCloseable {
 
     /** Starts {@code threads} event loops for clients, and the few other threads. */
     public KafkaEventLoops(int threads) {
+        this(
+                new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("kafka", true), Sockets.handlers()),
+                true);
+    }
+
+    /** Serves clients on event loops that run already, and that {@link #close} leaves running. */
+    public KafkaEventLoops(List<EventLoop> lanes) {
+        this(new Borrowed(lanes), false);
+    }
+
+    private KafkaEventLoops(EventLoopGroup group, boolean ownsGroup) {
         acceptor =
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("kafka-accept", true), Sockets.handlers());
-        group = new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("kafka", true), Sockets.handlers());
+        this.group = group;
+        this.ownsGroup = ownsGroup;
+    }
+
+    /** A group of event loops that exist already. */
+    private static final class Borrowed extends MultithreadEventLoopGroup {
+
+        Borrowed(List<EventLoop> loops) {
+            super(loops.size(), (Executor) Runnable::run, loops.iterator());
+        }
+
+        @Override
+        protected EventLoop newChild(Executor unused, Object... arguments) {
+            return (EventLoop) ((Iterator<?>) arguments[0]).next();
+        }
     }
 
     EventLoopGroup group() {
@@ -69,7 +99,9 @@ public final class KafkaEventLoops implements AutoCloseable {
         longWork.shutdown();
         logins.shutdown();
         acceptor.shutdownGracefully(QUIET_MS, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        group.shutdownGracefully(QUIET_MS, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .awaitUninterruptibly(CLOSE_TIMEOUT_MS);
+        if (ownsGroup) {
+            group.shutdownGracefully(QUIET_MS, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .awaitUninterruptibly(CLOSE_TIMEOUT_MS);
+        }
     }
 }

@@ -196,14 +196,14 @@ public final class Node implements AutoCloseable {
 
         // Clients are sent here as soon as the node has registered, so everything that takes time comes before.
         LedPartitions led = new LedPartitions(quorum, host);
-        GroupCoordinator groups = openGroups(quorum, settings, markerWriter(quorum, host, led, links, control));
+        GroupCoordinator groups = openGroups(quorum, settings, markerWriter(quorum, host, led, links));
         CompletableFuture<PeerRequests.Answers> clients = new CompletableFuture<>();
         NodeBroker broker = broker(quorum, groups, host, links, clients, encrypted);
         AccessControl access = new AccessControl(
                 config.clients().access(), () -> quorum.image().security().rules());
         DecompressionBudget unpacking = new DecompressionBudget(memory.unpacking());
         SchemaRegistry schemas = new SchemaRegistry(broker, unpacking);
-        List<KafkaListener> listeners = listeners(broker, schemas, access, clients, files, settings);
+        List<KafkaListener> listeners = listeners(links, broker, schemas, access, clients, files, settings);
         Readiness readiness = new Readiness(broker, host);
         Router pages = pages(broker, readiness, schemas, unpacking, access, listeners);
 
@@ -274,15 +274,12 @@ public final class Node implements AutoCloseable {
     }
 
     private MarkerWriter markerWriter(
-            MetadataQuorum quorum,
-            PartitionHost host,
-            LedPartitions led,
-            ReplicaLinks links,
-            ScheduledThreadPoolExecutor control) {
+            MetadataQuorum quorum, PartitionHost host, LedPartitions led, ReplicaLinks links) {
         MarkerWriter.Leaders leaders =
                 partition -> NodeBroker.leaderOf(quorum, host, partition.topicId(), partition.partition())
                         .leader();
-        return new MarkerWriter(config.nodeId(), quorum, leaders, led, links, control);
+        return new MarkerWriter(
+                config.nodeId(), quorum, leaders, led, links, links.eventLoops().getFirst());
     }
 
     private NodeBroker broker(
@@ -505,6 +502,7 @@ public final class Node implements AutoCloseable {
 
     /** Creates the Kafka listeners, without binding their ports yet. */
     private List<KafkaListener> listeners(
+            ReplicaLinks links,
             NodeBroker broker,
             SchemaRegistry schemas,
             AccessControl access,
@@ -514,7 +512,8 @@ public final class Node implements AutoCloseable {
             throws IOException, NodeStartException {
         ConnectionLimit limit = new ConnectionLimit(
                 "max.connections", () -> configAt(broker.quorum().image()).maxConnections(), files.forClients());
-        KafkaEventLoops loops = new KafkaEventLoops(config.sockets().threads());
+        KafkaEventLoops loops = new KafkaEventLoops(
+                links.eventLoops().stream().limit(config.sockets().threads()).toList());
         stopSteps.add("the event loops", loops::close);
         ApiTable apis = KafkaApis.of(broker, schemas, loops.logins());
         peers.complete(new PeerRequests.Answers(apis, loops, memory.clients(), access));

@@ -160,20 +160,20 @@ final class Acceptor {
             }
             stopTimer();
             limit.use(ctx.channel());
-            if (hello.kind() == ChannelKind.CONTROL) {
+            EventLoop target = loops.loopFor(hello);
+            if (target.inEventLoop()) {
                 welcome(ctx, hello);
             } else {
-                moveToData(ctx, hello);
+                moveTo(target, ctx, hello);
             }
         }
 
         /** Moves the connection to a data thread. No frame arrives before the welcome, so that none is lost on the way. */
-        private void moveToData(ChannelHandlerContext ctx, Hello hello) {
+        private void moveTo(EventLoop target, ChannelHandlerContext ctx, Hello hello) {
             Channel channel = ctx.channel();
             channel.config()
                     .setRecvByteBufAllocator(
                             new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, MIN_READ_BYTES, MAX_READ_BYTES));
-            EventLoop target = loops.nextData();
             channel.deregister().addListener(left -> {
                 if (left.isSuccess()) {
                     target.register(channel).addListener(moved -> {

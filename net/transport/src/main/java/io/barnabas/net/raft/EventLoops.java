@@ -5,6 +5,8 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +21,7 @@ final class EventLoops implements AutoCloseable {
 
     private final EventLoopGroup control;
     private final EventLoopGroup data;
+    private final List<EventLoop> dataLoops = new ArrayList<>();
     private final ExecutorService heartbeats;
     private final ExecutorService blocking;
 
@@ -27,6 +30,7 @@ final class EventLoops implements AutoCloseable {
                 1, new DefaultThreadFactory(name + "-control", true), Sockets.handlers());
         data = new MultiThreadIoEventLoopGroup(
                 dataThreads, new DefaultThreadFactory(name + "-data", true), Sockets.handlers());
+        data.forEach(loop -> dataLoops.add((EventLoop) loop));
         heartbeats = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name(name + "-heartbeats").factory());
         blocking = Executors.newThreadPerTaskExecutor(
@@ -39,6 +43,22 @@ final class EventLoops implements AutoCloseable {
 
     EventLoop nextData() {
         return data.next();
+    }
+
+    /** The loops for entries and records; for partitions these are the lanes. */
+    List<EventLoop> data() {
+        return List.copyOf(dataLoops);
+    }
+
+    /**
+     * Returns the loop for an accepted connection. If both nodes have as many lanes, a frame is read by the loop that owns its
+     * partitions.
+     */
+    EventLoop loopFor(Hello hello) {
+        if (hello.lane() >= 0) {
+            return dataLoops.get(hello.lane() % dataLoops.size());
+        }
+        return hello.kind() == ChannelKind.CONTROL ? control() : nextData();
     }
 
     /** The thread that passes arrived heartbeats to Ratis. */

@@ -17,8 +17,17 @@ import java.util.function.Function;
  * @param to id of the node that it expects at the other end
  * @param server the Raft server that it expects there
  * @param kind the kind of the connection
+ * @param lane the index of the event loop whose replicas send over the connection; written as one more, and only
+ *     if there is one
  */
-record Hello(short version, String clusterId, String from, String to, ServerKind server, ChannelKind kind) {
+record Hello(short version, String clusterId, String from, String to, ServerKind server, ChannelKind kind, int lane) {
+
+    /** For a connection that belongs to no lane. Releases before feature level 6 have only such ones. */
+    static final int NO_LANE = -1;
+
+    Hello(short version, String clusterId, String from, String to, ServerKind server, ChannelKind kind) {
+        this(version, clusterId, from, to, server, kind, NO_LANE);
+    }
 
     /**
      * The protocol version of this program. Two nodes whose versions differ do not talk, so it rises only when older nodes
@@ -42,6 +51,9 @@ record Hello(short version, String clusterId, String from, String to, ServerKind
         }
         out.writeByte(server.code);
         out.writeByte(kind.code);
+        if (lane != NO_LANE) {
+            out.writeInt(lane + 1);
+        }
     }
 
     static Hello read(Frame frame) throws GarbageException {
@@ -58,7 +70,8 @@ record Hello(short version, String clusterId, String from, String to, ServerKind
                 Frame.text(frame.part()),
                 Frame.text(frame.part()),
                 constant(ServerKind.values(), kind -> kind.code, frame.number1()),
-                constant(ChannelKind.values(), kind -> kind.code, frame.number1()));
+                constant(ChannelKind.values(), kind -> kind.code, frame.number1()),
+                frame.hasMore() ? frame.number4() - 1 : NO_LANE);
     }
 
     private static <T> T constant(T[] all, Function<T, Byte> codeOf, byte code) throws GarbageException {

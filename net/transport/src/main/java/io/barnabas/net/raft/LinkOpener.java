@@ -123,7 +123,7 @@ final class LinkOpener {
         if (!closed && !reason.equals(problem)) {
             problem = reason;
             // The control connection warns for the others too.
-            if (kind == ChannelKind.CONTROL) {
+            if (kind == ChannelKind.CONTROL && link.lane() == Hello.NO_LANE) {
                 LOG.warn("{} ({})", reason, transport.config().kind());
             } else {
                 LOG.debug("{} ({} {})", reason, transport.config().kind(), kind);
@@ -146,7 +146,8 @@ final class LinkOpener {
         @Override
         public ChannelHandler connecting() {
             RaftTransportConfig config = transport.config();
-            Hello hello = new Hello(Hello.VERSION, config.clusterId(), config.nodeId(), peer, config.kind(), kind);
+            Hello hello = new Hello(
+                    Hello.VERSION, config.clusterId(), config.nodeId(), peer, config.kind(), kind, link.lane());
             return new Greeting(hello, this);
         }
 

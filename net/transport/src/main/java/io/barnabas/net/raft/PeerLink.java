@@ -36,6 +36,7 @@ final class PeerLink {
     private volatile long unansweredNs;
 
     private boolean flushing;
+    private int lane = Hello.NO_LANE;
 
     /** Handles the events of a link, on its event loop. */
     interface Events {
@@ -73,6 +74,16 @@ final class PeerLink {
         this.kind = kind;
         this.events = events;
         this.opener = new LinkOpener(this, transport, loops, peer, address, kind, events);
+    }
+
+    /** Makes this the link of a lane; before it is connected. */
+    PeerLink ofLane(int index) {
+        lane = index;
+        return this;
+    }
+
+    int lane() {
+        return lane;
     }
 
     EventLoop loop() {
@@ -133,7 +144,8 @@ final class PeerLink {
         });
     }
 
-    private void flush() {
+    /** Flushes what was written; on the link's event loop. */
+    void flush() {
         flushing = false;
         Channel channel = open;
         if (channel != null) {

@@ -2,15 +2,14 @@ package io.barnabas.net.raft;
 
 import io.barnabas.log.replication.ReplicaNetwork;
 import io.barnabas.net.PeerRpc;
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.util.concurrent.EventExecutor;
-import io.netty.util.internal.ThreadExecutorMap;
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,14 +17,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects this node's replicas with those of other nodes: two connections to each node, one for records and one for all
- * else. The other node's messages come over its own two connections, except for the answers to questions that nodes
- * {@link #ask} each other.
+ * Connects this node's replicas with those of other nodes. Each lane has two connections to each node, one for records and one
+ * for other messages. Heartbeats, and the questions that nodes {@link #ask} each other, have a connection and a thread of their
+ * own. The other node's messages come over its own connections, except for the answers to questions.
  */
 public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
 
@@ -34,6 +35,7 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
     private final RaftTransport transport;
     private final EventLoops loops;
     private final Acceptor acceptor;
+    private final List<LaneLinks> lanes;
     private final Map<Integer, Neighbour> neighbours = new ConcurrentHashMap<>();
     private volatile @Nullable Receiver receiver;
     private volatile Answerer answerer =
@@ -43,6 +45,10 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
     public ReplicaLinks(RaftTransport transport) {
         this.transport = transport;
         this.loops = transport.acquire();
+        List<EventLoop> data = loops.data();
+        this.lanes = IntStream.range(0, data.size())
+                .mapToObj(index -> new LaneLinks(index, data.get(index)))
+                .toList();
         this.acceptor = new Acceptor(
                 transport, loops, (channel, hello) -> new Arrivals(Integer.parseInt(hello.from()), hello.kind()));
     }
@@ -68,51 +74,21 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
     }
 
     @Override
-    public void tell(int node, ByteBuffer message) {
+    public List<? extends Loop> loops() {
+        return lanes;
+    }
+
+    /** The event loops of the lanes, which serve clients too. They run until the links are closed. */
+    public List<EventLoop> eventLoops() {
+        return loops.data();
+    }
+
+    @Override
+    public void beat(int node, ByteBuffer heartbeat) {
         Neighbour neighbour = neighbours.get(node);
-        if (neighbour != null) {
-            write(neighbour.control, List.of(message));
-        }
-    }
-
-    @Override
-    public boolean isJammed() {
-        return neighbours.values().stream()
-                .anyMatch(neighbour -> neighbour.control.isOpen() && !neighbour.control.isWritable());
-    }
-
-    @Override
-    public boolean isReady(int node) {
-        Neighbour neighbour = neighbours.get(node);
-        return neighbour != null && neighbour.data.isWritable();
-    }
-
-    @Override
-    public void stream(int node, List<ByteBuffer> frame) {
-        Neighbour neighbour = neighbours.get(node);
-        if (neighbour != null) {
-            write(neighbour.data, frame);
-        }
-    }
-
-    @Override
-    public void afterReads(Runnable task) {
-        EventExecutor loop = ThreadExecutorMap.currentExecutor();
-        if (loop == null || loop.isShuttingDown()) {
-            task.run();
-        } else {
-            loop.execute(task);
-        }
-    }
-
-    private static void write(PeerLink link, List<ByteBuffer> frame) {
-        if (link.isOpen()) {
-            ByteBuf out = Frames.replicas(link.alloc(), frame);
-            // Netty sends at once what its own loop writes, before what other threads have written earlier.
-            link.loop().execute(() -> {
-                link.write(out);
-                link.flushSoon();
-            });
+        if (neighbour != null && neighbour.control.isOpen()) {
+            neighbour.control.write(Frames.replicas(neighbour.control.alloc(), List.of(heartbeat)));
+            neighbour.control.flushSoon();
         }
     }
 
@@ -173,8 +149,7 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
     public void forsake(int node) {
         Neighbour neighbour = neighbours.get(node);
         if (neighbour != null) {
-            neighbour.control.reopen();
-            neighbour.data.reopen();
+            neighbour.all.forEach(PeerLink::reopen);
         }
     }
 
@@ -193,53 +168,135 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
         return hears;
     }
 
+    /** The connections of one lane to all nodes. */
+    private final class LaneLinks implements Loop {
+
+        private final int index;
+        private final EventLoop loop;
+        private final List<PeerLink> written = new ArrayList<>();
+
+        LaneLinks(int index, EventLoop loop) {
+            this.index = index;
+            this.loop = loop;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            loop.execute(task);
+        }
+
+        @Override
+        public boolean isCurrent() {
+            return loop.inEventLoop();
+        }
+
+        @Override
+        public void executeAfterReads(Runnable task) {
+            // Netty runs the tasks that tasks add before it looks at its sockets again, but not the scheduled ones.
+            loop.schedule(task, 0, TimeUnit.NANOSECONDS);
+        }
+
+        @Override
+        public void tell(int node, List<ByteBuffer> frame) {
+            Neighbour neighbour = neighbours.get(node);
+            if (neighbour != null) {
+                write(neighbour.messages.get(index), frame);
+            }
+        }
+
+        @Override
+        public void stream(int node, List<ByteBuffer> frame) {
+            Neighbour neighbour = neighbours.get(node);
+            if (neighbour != null) {
+                write(neighbour.records.get(index), frame);
+            }
+        }
+
+        private void write(PeerLink link, List<ByteBuffer> frame) {
+            if (link.isOpen()) {
+                link.write(Frames.replicas(link.alloc(), frame));
+                if (!written.contains(link)) {
+                    written.add(link);
+                }
+            }
+        }
+
+        @Override
+        public void flush() {
+            written.forEach(PeerLink::flush);
+            written.clear();
+        }
+
+        @Override
+        public boolean isReady(int node) {
+            Neighbour neighbour = neighbours.get(node);
+            return neighbour != null && neighbour.records.get(index).isWritable();
+        }
+
+        @Override
+        public boolean isJammed() {
+            return neighbours.values().stream()
+                    .map(neighbour -> neighbour.messages.get(index))
+                    .anyMatch(link -> link.isOpen() && !link.isWritable());
+        }
+    }
+
     /** This node's connections to another. */
     private final class Neighbour {
 
         private final int node;
+        private final List<PeerLink> all = new ArrayList<>();
         private final PeerLink control;
-        private final PeerLink data;
+        /** By lane. */
+        private final List<PeerLink> messages = new ArrayList<>();
+
+        private final List<PeerLink> records = new ArrayList<>();
         private volatile String address;
 
         Neighbour(int node, String address) {
             this.node = node;
             this.address = address;
-            String name = Integer.toString(node);
-            this.control = new PeerLink(
-                    transport, loops, loops.control(), name, address, ChannelKind.CONTROL, new Events(true));
-            this.data = new PeerLink(
-                    transport, loops, loops.nextData(), name, address, ChannelKind.DATA, new Events(false));
+            this.control = link(loops.control(), ChannelKind.CONTROL, Hello.NO_LANE);
+            for (LaneLinks lane : lanes) {
+                messages.add(link(lane.loop, ChannelKind.CONTROL, lane.index));
+                records.add(link(lane.loop, ChannelKind.DATA, lane.index));
+            }
+        }
+
+        private PeerLink link(EventLoop loop, ChannelKind kind, int lane) {
+            PeerLink link = new PeerLink(
+                            transport, loops, loop, Integer.toString(node), address, kind, new Events(lane))
+                    .ofLane(lane);
+            all.add(link);
+            return link;
         }
 
         void connect() {
-            control.connect();
-            data.connect();
+            all.forEach(PeerLink::connect);
         }
 
         void readdress(String next) {
             if (!next.equals(address)) {
                 address = next;
-                control.readdress(next);
-                data.readdress(next);
+                all.forEach(link -> link.readdress(next));
             }
         }
 
         void close() {
-            control.close();
-            data.close();
+            all.forEach(PeerLink::close);
         }
 
         private final class Events implements PeerLink.Events {
 
-            private final boolean tellsOfDeath;
+            private final int lane;
 
-            Events(boolean tellsOfDeath) {
-                this.tellsOfDeath = tellsOfDeath;
+            Events(int lane) {
+                this.lane = lane;
             }
 
             @Override
             public void opened() {
-                if (control.isOpen() && data.isOpen()) {
+                if (all.stream().allMatch(PeerLink::isOpen)) {
                     receiver().connected(node);
                 }
             }
@@ -251,7 +308,7 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
 
             @Override
             public void died() {
-                if (tellsOfDeath) {
+                if (lane == Hello.NO_LANE) {
                     receiver().died(node);
                 }
             }
@@ -268,7 +325,9 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
 
             @Override
             public void writable() {
-                receiver().ready(node);
+                if (lane != Hello.NO_LANE) {
+                    receiver().ready(node, lane);
+                }
             }
         }
     }

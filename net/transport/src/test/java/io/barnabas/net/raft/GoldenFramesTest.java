@@ -116,6 +116,8 @@ class GoldenFramesTest {
                         Hello::read);
             }
         }
+        Hello ofLane = new Hello(Hello.VERSION, "", "", "", ServerKind.PARTITIONS, ChannelKind.DATA, 2);
+        add("Hello.lane", List.of(FrameType.HELLO, ofLane, false), Frames.hello(HEAP, ofLane), Hello::read);
         add("Welcome", whole(FrameType.WELCOME), Frames.welcome(HEAP), frame -> List.of());
         add("Refused", whole(FrameType.REFUSED, "why"), Frames.refused(HEAP, "why"), frame -> List.of(text(frame)));
         add(

@@ -37,7 +37,7 @@ class ReplicaLinksTest {
         public void died(int node) {}
 
         @Override
-        public void ready(int node) {}
+        public void ready(int node, int loop) {}
 
         @Override
         public void received(int from, ByteBuffer frame, Runnable letGo) {

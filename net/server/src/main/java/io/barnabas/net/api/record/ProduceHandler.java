@@ -2,7 +2,6 @@ package io.barnabas.net.api.record;
 
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
-import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.log.ProducerContext;
@@ -33,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
@@ -78,8 +78,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
     @Override
     public CompletionStage<ProduceResponseData> handle(RequestContext context, ProduceRequestData request) {
         ProduceResponseData response = new ProduceResponseData();
-        List<CompletableFuture<?>> appends = new ArrayList<>();
-        AppendDeadline deadline = new AppendDeadline(request.timeoutMs());
+        PendingProduce pending = new PendingProduce(request.timeoutMs());
         for (TopicProduceData topic : request.topicData()) {
             TopicProduceResponse answers =
                     new HashFloodSafe.ProducedTopic().setName(topic.name()).setTopicId(topic.topicId());
@@ -90,15 +89,10 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                         .setBaseOffset(NO_OFFSET)
                         .setLogStartOffset(NO_OFFSET);
                 answers.partitionResponses().add(answer);
-                Optional<BatchHeader> header = header(data);
-                CompletableFuture<?> append = append(context, request, topic, data, header, answer, deadline);
-                header.filter(BatchHeader::isIdempotent)
-                        .ifPresent(sent -> append.thenRun(() -> remember(writer(topic, data, sent), sent, answer)));
-                appends.add(append);
+                append(context, request, topic, data, answer, pending);
             }
         }
-        CompletableFuture<Void> appended = CompletableFuture.allOf(appends.toArray(CompletableFuture[]::new));
-        deadline.start(context.eventLoop(), appended);
+        CompletableFuture<Void> appended = pending.whenAnswered(context.eventLoop());
         // With acks=0 there is no response, but the request counts as under way until its batches are written. That
         // slows down a producer that sends faster than the disk can write.
         return request.acks() == 0
@@ -153,14 +147,73 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         return !topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "").isEmpty();
     }
 
-    private CompletableFuture<?> append(
+    private void append(
+            RequestContext context,
+            ProduceRequestData request,
+            TopicProduceData topic,
+            PartitionProduceData data,
+            PartitionProduceResponse answer,
+            PendingProduce pending) {
+        Optional<BatchHeader> header = header(data);
+        BatchHeader sent = header.filter(BatchHeader::isIdempotent).orElse(null);
+        Partitions.Lookup.Led led = leaderFor(context, request, topic, data, header, answer);
+        if (led == null) {
+            if (sent != null) {
+                remember(writer(topic, data, sent), sent, answer);
+            }
+            return;
+        }
+        ByteBuffer batch = ((MemoryRecords) data.records()).buffer();
+        List<ByteBuffer> copied = isCopy(led.topic()) ? each(batch) : List.of();
+        TopicTraffic.Counts counts = broker.traffic().of(led.topic().name());
+        int bytes = batch.remaining();
+        int count = copied.isEmpty()
+                ? header.map(BatchHeader::recordCount).orElse(0)
+                : copied.stream().mapToInt(ProduceHandler::recordCount).sum();
+        SentBatch idempotent = sent == null
+                ? null
+                : new SentBatch(
+                        entrance,
+                        turnedAway,
+                        writer(topic, data, sent),
+                        sent,
+                        new TransactionPartition(led.topic().id(), led.replica().partition()),
+                        request.transactionalId(),
+                        context.apiVersion() < FIRST_VERSION_THAT_ADDS_PARTITIONS,
+                        context.eventLoop());
+        PendingProduce.Append append = pending.add(led.replica(), outcome -> {
+            if (outcome instanceof AppendOutcome.Appended) {
+                counts.written(bytes, count);
+            } else if (outcome instanceof AppendOutcome.Refused) {
+                counts.refused();
+            }
+            fill(context, led, answer, outcome, pending);
+            if (idempotent != null) {
+                remember(idempotent.writer(), idempotent.header(), answer);
+            }
+        });
+        // The client may have its response, and the request may be over, before the last append attempt is made.
+        HeldMemory held = context.memory().another();
+        Acks acks = request.acks() == -1 ? Acks.MAJORITY : Acks.LEADER;
+        ProducerContext producer = idempotent == null ? ProducerContext.NONE : idempotent;
+        (copied.isEmpty()
+                        ? led.replica()
+                                .append(batch, acks, producer, schemas.validator(led.topic()), held.another()::giveBack)
+                        : copy(led, copied, acks, held))
+                .whenComplete((outcome, error) -> {
+                    held.giveBack();
+                    append.end(outcome, error);
+                });
+    }
+
+    /** Returns the replica that is to append a batch; null when the batch is refused, with the error in the answer. */
+    private Partitions.Lookup.@Nullable Led leaderFor(
             RequestContext context,
             ProduceRequestData request,
             TopicProduceData topic,
             PartitionProduceData data,
             Optional<BatchHeader> header,
-            PartitionProduceResponse answer,
-            AppendDeadline deadline) {
+            PartitionProduceResponse answer) {
         if (request.acks() < -1 || request.acks() > 1) {
             return refuse(answer, Errors.INVALID_REQUIRED_ACKS, "acks must be 0, 1 or -1 (all)");
         }
@@ -176,48 +229,11 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
             // The topic was just opened for clients, and its replica has yet to apply that. Clients retry this error.
             case Partitions.Lookup.Led led
             when led.replica().isCopy() && !isCopy(led.topic()) -> refuse(answer, Errors.NOT_LEADER_OR_FOLLOWER, null);
-            case Partitions.Lookup.Led led -> {
-                ByteBuffer batch = records.buffer();
-                Acks acks = request.acks() == -1 ? Acks.MAJORITY : Acks.LEADER;
-                if (request.transactionalId() == null
-                        && header.filter(BatchHeader::isTransactional).isPresent()) {
-                    yield refuse(answer, Errors.INVALID_TXN_STATE, "a transactional batch without a transactional id");
-                }
-                // The client may have its response, and the request may be over, before the last append attempt is
-                // made.
-                HeldMemory held = context.memory().another();
-                List<ByteBuffer> copied = isCopy(led.topic()) ? each(batch) : List.of();
-                ProducerContext producer = header.filter(BatchHeader::isIdempotent)
-                        .<ProducerContext>map(sent -> new SentBatch(
-                                entrance,
-                                turnedAway,
-                                writer(topic, data, sent),
-                                sent,
-                                new TransactionPartition(
-                                        led.topic().id(), led.replica().partition()),
-                                request.transactionalId(),
-                                context.apiVersion() < FIRST_VERSION_THAT_ADDS_PARTITIONS,
-                                context.eventLoop()))
-                        .orElse(ProducerContext.NONE);
-                CompletableFuture<AppendOutcome> append = copied.isEmpty()
-                        ? led.replica()
-                                .append(batch, acks, producer, schemas.validator(led.topic()), held.another()::giveBack)
-                        : copy(led, copied, acks, held);
-                append.whenComplete((outcome, error) -> held.giveBack());
-                TopicTraffic.Counts counts = broker.traffic().of(led.topic().name());
-                int bytes = batch.remaining();
-                int count = copied.isEmpty()
-                        ? recordCount(batch)
-                        : copied.stream().mapToInt(ProduceHandler::recordCount).sum();
-                yield deadline.limit(led.replica(), append).thenAccept(outcome -> {
-                    if (outcome instanceof AppendOutcome.Appended) {
-                        counts.written(bytes, count);
-                    } else if (outcome instanceof AppendOutcome.Refused) {
-                        counts.refused();
-                    }
-                    fill(context, led, answer, outcome);
-                });
-            }
+            case Partitions.Lookup.Led led ->
+                request.transactionalId() == null
+                                && header.filter(BatchHeader::isTransactional).isPresent()
+                        ? refuse(answer, Errors.INVALID_TXN_STATE, "a transactional batch without a transactional id")
+                        : led;
         };
     }
 
@@ -256,23 +272,23 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         return each;
     }
 
-    private static CompletableFuture<?> refuse(
+    private static Partitions.Lookup.@Nullable Led refuse(
             PartitionProduceResponse answer, Errors error, @Nullable String message) {
         answer.setErrorCode(error.code()).setErrorMessage(message);
-        return CompletableFuture.completedFuture(null);
+        return null;
     }
 
     /**
      * Returns the time that the leader gave a stored batch, for a producer that has sent it again. There is none when the batch
      * has the producer's time, or cannot be read any more.
      */
-    private static long appendTimeMs(PartitionReplica replica, long baseOffset) {
-        if (!(replica.read(baseOffset, 1, true) instanceof ReadOutcome.Records read)) {
+    private static long appendTimeMs(ReadOutcome stored, long baseOffset) {
+        if (!(stored instanceof ReadOutcome.Records read)) {
             return NO_APPEND_TIME;
         }
         try {
             return read.records().headers().stream()
-                    .filter(stored -> stored.baseOffset() == baseOffset && stored.hasLogAppendTime())
+                    .filter(batch -> batch.baseOffset() == baseOffset && batch.hasLogAppendTime())
                     .mapToLong(BatchHeader::maxTimestamp)
                     .findFirst()
                     .orElse(NO_APPEND_TIME);
@@ -284,16 +300,22 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
     }
 
     private void fill(
-            RequestContext context, Partitions.Lookup.Led led, PartitionProduceResponse answer, AppendOutcome outcome) {
+            RequestContext context,
+            Partitions.Lookup.Led led,
+            PartitionProduceResponse answer,
+            AppendOutcome outcome,
+            PendingProduce pending) {
         switch (outcome) {
             case AppendOutcome.Appended appended ->
                 answer.setBaseOffset(appended.baseOffset())
                         .setLogStartOffset(appended.logStartOffset())
                         .setLogAppendTimeMs(appended.logAppendTimeMs());
-            case AppendOutcome.Duplicate twin ->
-                answer.setBaseOffset(twin.baseOffset())
-                        .setLogStartOffset(twin.logStartOffset())
-                        .setLogAppendTimeMs(appendTimeMs(led.replica(), twin.baseOffset()));
+            case AppendOutcome.Duplicate twin -> {
+                answer.setBaseOffset(twin.baseOffset()).setLogStartOffset(twin.logStartOffset());
+                pending.alsoAwait(led.replica()
+                        .readAsync(twin.baseOffset(), 1, true, IsolationLevel.READ_UNCOMMITTED)
+                        .thenAccept(stored -> answer.setLogAppendTimeMs(appendTimeMs(stored, twin.baseOffset()))));
+            }
             case AppendOutcome.Refused refused -> {
                 Errors error = errorOf(context, refused.reason());
                 answer.setErrorCode(error.code()).setErrorMessage(refused.message());

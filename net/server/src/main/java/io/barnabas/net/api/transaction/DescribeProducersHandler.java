@@ -8,6 +8,8 @@ import io.barnabas.net.api.NamedPartitions;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.RequestContext;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,6 +40,7 @@ public final class DescribeProducersHandler
     public CompletionStage<DescribeProducersResponseData> handle(
             RequestContext context, DescribeProducersRequestData request) {
         DescribeProducersResponseData response = new DescribeProducersResponseData();
+        List<CompletableFuture<?>> asked = new ArrayList<>();
         NamedPartitions named = new NamedPartitions();
         request.topics().forEach(topic -> named.addAll(topic.name(), topic.partitionIndexes()));
         named.forEach((topic, partitions) -> {
@@ -48,15 +51,16 @@ public final class DescribeProducersHandler
                     .partitions()
                     .add(
                             allowed
-                                    ? describe(topic, partition)
+                                    ? describe(topic, partition, asked)
                                     : new PartitionResponse()
                                             .setPartitionIndex(partition)
                                             .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())));
         });
-        return CompletableFuture.completedFuture(response);
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenApply(all -> response);
     }
 
-    private PartitionResponse describe(String name, int partition) {
+    /** @param asked gets the question to the replica, whose answer completes the returned response */
+    private PartitionResponse describe(String name, int partition, List<CompletableFuture<?>> asked) {
         PartitionResponse response = new PartitionResponse().setPartitionIndex(partition);
         Optional<TopicInfo> topic = broker.quorum().image().topic(name);
         if (topic.isEmpty()
@@ -70,7 +74,10 @@ public final class DescribeProducersHandler
             return response.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code())
                     .setErrorMessage("node " + broker.nodeId() + " has no replica of " + name + "-" + partition);
         }
-        replica.get().producers().forEach(producer -> response.activeProducers().add(state(producer)));
+        asked.add(replica.get()
+                .producers()
+                .thenAccept(producers ->
+                        producers.forEach(producer -> response.activeProducers().add(state(producer)))));
         return response;
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.net.node.settings;
 
+import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.node.settings.NodeConfig.ElectionTimeout;
@@ -26,12 +27,8 @@ public final class RaftSettings {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
     private static final int METADATA_DATA_THREADS = 1;
-    /**
-     * Threads for records from and to other nodes. On a small machine the links to all followers share one, which then wakes
-     * once for each batch and not once for each follower.
-     */
-    private static final int PARTITION_DATA_THREADS =
-            Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
+    /** The lanes of a node by default. The other processors are for the threads of disks, and for the kernel. */
+    private static final int LANES = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 16);
 
     private static final Window METADATA_WINDOW = new Window(32, 8 << 20, 1 << 20);
     private static final Window PARTITION_WINDOW = new Window(64, 8 << 20, 1 << 20);
@@ -100,8 +97,13 @@ public final class RaftSettings {
                 PARTITION_WINDOW,
                 memory,
                 largestPartitionFrame(config),
-                PARTITION_DATA_THREADS,
+                lanes(config),
                 config.raft().tls());
+    }
+
+    private static int lanes(NodeConfig config) {
+        int wanted = NodeKeys.NUM_LANES.in(config.broker().explicit());
+        return wanted == 0 ? LANES : wanted;
     }
 
     /** The largest message between the nodes of a partition: one with the largest batch that a topic may allow. */

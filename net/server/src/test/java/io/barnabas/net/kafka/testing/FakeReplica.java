@@ -290,12 +290,12 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
     }
 
     @Override
-    public synchronized Collection<ProducerEntry> producers() {
+    public synchronized CompletableFuture<Collection<ProducerEntry>> producers() {
         ProducerLedger ledger = new ProducerLedger();
         batches.stream()
                 .filter(stored -> stored.lastOffset() < highWatermark)
                 .forEach(stored -> ledger.record(stored.header()));
-        return ledger.entries();
+        return CompletableFuture.completedFuture(ledger.entries());
     }
 
     @Override

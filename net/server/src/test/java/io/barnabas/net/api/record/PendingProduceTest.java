@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class AppendDeadlineTest {
+class PendingProduceTest {
 
     private static final AppendOutcome DONE = new AppendOutcome.Appended(7, 0, -1);
 
@@ -23,16 +23,18 @@ class AppendDeadlineTest {
     private final EmbeddedChannel channel = new EmbeddedChannel();
 
     private final EventLoop timer = channel.eventLoop();
-    private final AppendDeadline deadline = new AppendDeadline(30);
+    private final PendingProduce pending = new PendingProduce(30);
     private final FakeReplica replica;
-    private final CompletableFuture<AppendOutcome> quick;
-    private final CompletableFuture<AppendOutcome> slow;
+    private final CompletableFuture<AppendOutcome> quick = new CompletableFuture<>();
+    private final CompletableFuture<AppendOutcome> slow = new CompletableFuture<>();
+    private final PendingProduce.Append quickAppend;
+    private final PendingProduce.Append slowAppend;
 
-    AppendDeadlineTest(@TempDir Path directory) {
+    PendingProduceTest(@TempDir Path directory) {
         channel.freezeTime();
         replica = new FakeReplica(new UUID(1, 1), "flights", 0, 1, directory);
-        quick = deadline.limit(replica, new CompletableFuture<>());
-        slow = deadline.limit(replica, new CompletableFuture<>());
+        quickAppend = pending.add(replica, quick::complete);
+        slowAppend = pending.add(replica, slow::complete);
     }
 
     @AfterEach
@@ -42,13 +44,16 @@ class AppendDeadlineTest {
 
     @Test
     void refusesWhatIsLateAndNothingElse() {
-        deadline.start(timer, CompletableFuture.allOf(quick, slow));
-        quick.complete(DONE);
+        CompletableFuture<Void> answered = pending.whenAnswered(timer);
+        quickAppend.end(DONE, null);
 
         pass(29);
         assertThat(slow).isNotDone();
+        assertThat(answered).isNotDone();
         pass(1);
+        slowAppend.end(DONE, null);
 
+        assertThat(answered).isCompleted();
         assertThat(quick).isCompletedWithValue(DONE);
         assertThat(slow.join()).isInstanceOfSatisfying(AppendOutcome.Refused.class, refused -> {
             assertThat(refused.reason()).isEqualTo(AppendRefusal.TIMED_OUT);
@@ -58,7 +63,7 @@ class AppendDeadlineTest {
 
     @Test
     void saysWhenAMajorityHasItAndMinInsyncReplicasDoNot() {
-        deadline.start(timer, slow);
+        pending.whenAnswered(timer);
         replica.delay("a majority has it, but not yet the 3 replicas");
 
         pass(30);
@@ -72,20 +77,20 @@ class AppendDeadlineTest {
 
     @Test
     void leavesNoTimerBehindWhenAllIsDone() {
-        deadline.start(timer, CompletableFuture.allOf(quick, slow));
+        pending.whenAnswered(timer);
 
-        quick.complete(DONE);
-        slow.complete(DONE);
+        quickAppend.end(DONE, null);
+        slowAppend.end(DONE, null);
 
         assertThat(channel.runScheduledPendingTasks()).isEqualTo(-1);
     }
 
     @Test
     void startsNoTimerForWhatIsDoneAlready() {
-        quick.complete(DONE);
-        slow.complete(DONE);
+        quickAppend.end(DONE, null);
+        slowAppend.end(DONE, null);
 
-        deadline.start(timer, CompletableFuture.allOf(quick, slow));
+        pending.whenAnswered(timer);
 
         assertThat(channel.runScheduledPendingTasks()).isEqualTo(-1);
     }

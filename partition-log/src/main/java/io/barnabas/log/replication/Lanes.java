@@ -1,0 +1,57 @@
+package io.barnabas.log.replication;
+
+import io.barnabas.log.metrics.LogMetrics;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/** The {@link Lane}s of a node, each with its {@link Ticker}. A partition keeps its lane as long as the process runs. */
+final class Lanes {
+
+    /** Spreads ids that differ in a few bits only, as those of one topic's partitions do. */
+    private static final long MIX = 0x9E3779B97F4A7C15L;
+
+    private final List<Lane> lanes;
+    private final List<Ticker> tickers;
+
+    Lanes(PartitionHostConfig config, LogMetrics metrics) {
+        this.lanes = config.network().loops().stream()
+                .map(loop -> new Lane(loop, new Outbox(loop, config.features().roundFrames(), metrics)))
+                .toList();
+        long electionTimeoutNs = TimeUnit.MILLISECONDS.toNanos(config.peerTimeoutMs());
+        this.tickers =
+                lanes.stream().map(lane -> new Ticker(lane, electionTimeoutNs)).toList();
+    }
+
+    private int indexOf(UUID partition) {
+        return (int) ((partition.hashCode() * MIX >>> 33) % lanes.size());
+    }
+
+    Lane of(UUID partition) {
+        return lanes.get(indexOf(partition));
+    }
+
+    Ticker tickerOf(UUID partition) {
+        return tickers.get(indexOf(partition));
+    }
+
+    /** Wakes the lanes that have tasks. */
+    void wake() {
+        lanes.forEach(Lane::wake);
+    }
+
+    /** Ticks the replicas that wait for time to pass. */
+    void tick() {
+        tickers.forEach(Ticker::tick);
+    }
+
+    /** Lets the streams of a lane go on that have waited for a node. */
+    void ready(int node, int index) {
+        Lane lane = lanes.get(index);
+        lane.execute(() -> lane.outbox().ready(node));
+    }
+
+    int size() {
+        return lanes.size();
+    }
+}

@@ -1,0 +1,333 @@
+package io.barnabas.log.replication;
+
+import io.barnabas.log.AppendOutcome;
+import io.barnabas.log.AppendRefusal;
+import io.barnabas.log.CommitStatus;
+import io.barnabas.log.LedPartition;
+import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.TrimOutcome;
+import io.barnabas.log.replication.rules.CommitWatch;
+import io.barnabas.log.replication.rules.Event;
+import io.barnabas.log.replication.rules.ReplicaId;
+import io.barnabas.log.replication.rules.ReplicaState;
+import io.barnabas.log.replication.rules.ReplicaState.Leading;
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.SequenceCheck;
+import io.barnabas.log.rules.TransactionPermit;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a replica does as the leader: it appends clients' batches, streams them to followers, trims, and transfers the
+ * leadership. While the replica does not lead, it refuses these. Called on the replica's {@link Lane}, unless a method says
+ * otherwise.
+ */
+final class LeaderRole {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderRole.class);
+
+    private final ReplicaDriver driver;
+    private final LocalReplica replica;
+    private final ReplicaEnvironment environment;
+    private final ReplicaLog log;
+    private final CommitWatch commits = new CommitWatch();
+    private final TransactionGate gate;
+    /** The current leadership; null while there is none. */
+    private volatile @Nullable LeaderTerm lead;
+    /** The epoch in which this replica leads and commits nothing although records wait; -1 while it commits. */
+    private volatile int stalledEpoch = -1;
+
+    LeaderRole(ReplicaDriver driver, LocalReplica replica, ReplicaEnvironment environment, ReplicaLog log) {
+        this.driver = driver;
+        this.replica = replica;
+        this.environment = environment;
+        this.log = log;
+        this.gate = new TransactionGate(this::append, driver::inTurn);
+    }
+
+    /** Passes the current leadership to an action; does nothing while there is none. */
+    void ifElected(Consumer<LeaderTerm> action) {
+        LeaderTerm term = lead;
+        if (term != null) {
+            action.accept(term);
+        }
+    }
+
+    void elected(int epoch) {
+        LOG.debug("{}: leads epoch {} from offset {}", replica, epoch, log.endOffset());
+        lead = new LeaderTerm(epoch, log.endOffset(), environment.metrics().replication);
+    }
+
+    /** Begins to serve clients; returns false when there is no leadership, or it serves already. */
+    boolean serve() {
+        LeaderTerm term = lead;
+        if (term == null || term.isServing()) {
+            return false;
+        }
+        term.serve();
+        return true;
+    }
+
+    /** Begins to send the log to a follower. */
+    void stream(ReplicaId to, long from) {
+        ifElected(term -> {
+            FollowerStream stream = new FollowerStream(replica, driver, environment, term.epoch(), to, from);
+            term.stream(stream);
+            term.watermarkChanged();
+            stream.goOn();
+        });
+    }
+
+    /** Sends the followers what the log has gained. */
+    void grown() {
+        LeaderTerm term = servingTerm();
+        if (term != null) {
+            term.grown();
+        }
+    }
+
+    /** Ends the leadership, and refuses all that waits for it. */
+    void end(AppendRefusal reason, String message) {
+        ifElected(term -> term.end(reason, message));
+        lead = null;
+    }
+
+    /** Refuses all that waits, for good. */
+    void stop(AppendOutcome.Refused answer) {
+        end(answer.reason(), answer.message());
+        gate.close(answer);
+    }
+
+    /** Appends a client's batch or a transaction marker, whose turn has come. */
+    void arrive(PendingAppend append) {
+        gate.arrive(append);
+    }
+
+    /** Tells the followers a high watermark that they do not know yet, and notices when commits stall. */
+    void tick(long nowNs) {
+        LeaderTerm term = lead;
+        if (term == null) {
+            return;
+        }
+        ReplicaState state = driver.state();
+        int epoch = term.epoch();
+        stalledEpoch = commits.isStalled(epoch, state.highWatermark(), log.endOffset(), nowNs) ? epoch : -1;
+        if (term.hasUnsentWatermark() && state.role() instanceof Leading) {
+            term.watermarkSent();
+            driver.happen(new Event.Remind());
+        }
+    }
+
+    /** Notes that nothing was outstanding until now, while no ticks came. */
+    void wasIdle(long nowNs) {
+        commits.isStalled(-1, 0, 0, nowNs);
+    }
+
+    /** Whether something is outstanding for which the leader needs {@link #tick}s. */
+    boolean isBusy() {
+        LeaderTerm term = lead;
+        ReplicaState state = driver.state();
+        long end = state.log().endOffset();
+        return term != null
+                && (term.hasUnsentWatermark()
+                        || state.highWatermark() < end
+                        || state.log().syncedOffset() < end);
+    }
+
+    /** Refuses the appends that wait for more replicas than can be reached. */
+    void lostNode() {
+        ifElected(term -> {
+            if (term.isWaitedFor() && reachable() < driver.state().minInsyncReplicas()) {
+                term.refuseWaiting(AppendRefusal.NOT_ENOUGH_REPLICAS_AFTER_APPEND, tooFew());
+            }
+        });
+    }
+
+    private void append(PendingAppend append, Optional<TransactionPermit> permit) {
+        LeaderTerm term = servingTerm();
+        if (term == null || term.successor().isPresent()) {
+            append.turnAway(new AppendOutcome.Refused(AppendRefusal.NOT_LEADER, replica + " does not lead"));
+            return;
+        }
+        if (append.acks() == PartitionReplica.Acks.MAJORITY
+                && reachable() < driver.state().minInsyncReplicas()) {
+            append.turnAway(new AppendOutcome.Refused(AppendRefusal.NOT_ENOUGH_REPLICAS, tooFew()));
+            return;
+        }
+        switch (append.check(log.producers(), permit, term.epoch(), log.endOffset())) {
+            case SequenceCheck.Next next -> store(append, term);
+            case SequenceCheck.Duplicate twin -> {
+                append.release().run();
+                // The first batch may still be lost while it has too few copies, so the duplicate waits for them too.
+                term.answer(
+                        append,
+                        twin.lastOffset() + 1,
+                        new AppendOutcome.Duplicate(twin.baseOffset(), logStartOffset()),
+                        driver.state());
+            }
+            case SequenceCheck.NotInTransaction unknown ->
+                gate.hold(append, new TransactionPermit(term.epoch(), log.endOffset()));
+            case SequenceCheck.Wrong wrong -> append.turnAway(Refusals.of(wrong));
+        }
+    }
+
+    private void store(PendingAppend append, LeaderTerm term) {
+        BatchHeader header = append.batch().header().placedAt(log.endOffset(), term.epoch());
+        driver.appendAsLeader(new LogBatch(header, append.batch().bytes(), append.release()));
+        term.answer(
+                append,
+                header.nextOffset(),
+                new AppendOutcome.Appended(
+                        header.baseOffset(), logStartOffset(), append.batch().logAppendTimeMs()),
+                driver.state());
+    }
+
+    private long logStartOffset() {
+        return replica.remote().startOffset(driver.state().log().startOffset());
+    }
+
+    private String tooFew() {
+        return replica + " has " + reachable() + " reachable replicas in sync, min.insync.replicas asks for "
+                + driver.state().minInsyncReplicas();
+    }
+
+    /** Whether this replica leads and serves clients, by the rules and by the effects carried out so far. */
+    boolean leads() {
+        return servingTerm() != null;
+    }
+
+    /** The term in which this replica leads and serves clients; null when it does not. */
+    private @Nullable LeaderTerm servingTerm() {
+        LeaderTerm term = lead;
+        ReplicaState state = driver.state();
+        boolean serves = term != null
+                && term.isServing()
+                && state.role() instanceof Leading
+                && state.stored().currentEpoch() == term.epoch();
+        return serves ? term : null;
+    }
+
+    /** The number of current members whose nodes are alive. */
+    private int reachable() {
+        int alive = 0;
+        for (ReplicaId member : driver.members().current()) {
+            alive += environment.isAlive().test(member.node()) ? 1 : 0;
+        }
+        return alive;
+    }
+
+    void trimTo(long wanted, CompletableFuture<TrimOutcome> outcome) {
+        LeaderTerm term = servingTerm();
+        if (term == null) {
+            outcome.complete(new TrimOutcome.Refused(AppendRefusal.NOT_LEADER, replica + " does not lead"));
+            return;
+        }
+        long committed = driver.state().highWatermark();
+        long start = wanted == PartitionReplica.HIGH_WATERMARK ? committed : wanted;
+        if (start < 0 || start > committed) {
+            outcome.complete(new TrimOutcome.OutOfRange(committed));
+            return;
+        }
+        term.trimAt(Math.max(start, driver.state().log().startOffset()), outcome);
+        driver.happen(new Event.Trim(start));
+        followed();
+    }
+
+    /** Transfers leadership to the replica on another node; completes when this replica does not lead any more. */
+    void handOver(int node, CompletableFuture<Void> done) {
+        Optional<ReplicaId> to = driver.members().current().stream()
+                .filter(member -> member.node() == node)
+                .findFirst();
+        LeaderTerm term = servingTerm();
+        if (term == null || to.isEmpty() || term.successor().isPresent()) {
+            done.completeExceptionally(new IOException(replica + " cannot transfer its leadership to node " + node
+                    + (term != null
+                            ? ": that one is not in sync, or a transfer is under way"
+                            : ": it is not the leader")));
+            return;
+        }
+        term.handOver(to.get(), done);
+        done.whenComplete((given, error) -> replica.execute(term::keep));
+        tryHandOver(term);
+    }
+
+    private void tryHandOver(LeaderTerm term) {
+        term.successor().ifPresent(to -> driver.happen(new Event.TransferLeadership(to)));
+    }
+
+    /**
+     * Transfers leadership to the live member that has most of the log; completes when that is done, or at once when there
+     * is none.
+     */
+    void resign(CompletableFuture<Void> done) {
+        Optional<ReplicaId> next = driver.state().mostComplete(environment.isAlive());
+        if (next.isEmpty() || !leads()) {
+            done.complete(null);
+        } else {
+            handOver(next.get().node(), done);
+        }
+    }
+
+    /** The partition as this leader sees it; empty when this replica does not lead. May be called by any thread. */
+    Optional<LedPartition> led(long nowNs) {
+        LeaderTerm term = lead;
+        ReplicaState now = driver.state();
+        return term != null
+                        && term.isServing()
+                        && term.epoch() == now.stored().currentEpoch()
+                        && now.role() instanceof Leading leading
+                ? Optional.of(term.view(now, leading.synced(), environment.isAlive(), nowNs))
+                : Optional.empty();
+    }
+
+    /** Returns the ability to commit; empty when this replica does not lead. May be called by any thread. */
+    Optional<CommitStatus> commitStatus() {
+        ReplicaState now = driver.state();
+        if (!(now.role() instanceof Leading leading)) {
+            return Optional.empty();
+        }
+        Set<ReplicaId> voters = now.stored().members().current();
+        Set<Integer> reached = voters.stream()
+                .filter(voter -> voter.equals(now.self()) || leading.synced().containsKey(voter))
+                .map(ReplicaId::node)
+                .filter(environment.isAlive()::test)
+                .collect(Collectors.toSet());
+        int epoch = now.stored().currentEpoch();
+        int required = Math.max(voters.size() / 2 + 1, now.minInsyncReplicas());
+        return Optional.of(new CommitStatus(epoch, reached, required, stalledEpoch == epoch));
+    }
+
+    /** Completes trims and a transfer of leadership that have waited for replicas to progress. */
+    void followed() {
+        LeaderTerm term = lead;
+        if (term == null) {
+            return;
+        }
+        if (term.awaitsTrims()) {
+            term.trimmed(driver.state().log().startOffset());
+        }
+        tryHandOver(term);
+    }
+
+    /**
+     * Why appends are not answered though the leader has the records; empty when none waits for more replicas than a
+     * majority. May be called by any thread.
+     */
+    Optional<String> insyncDelay() {
+        ReplicaState now = driver.state();
+        boolean aboveMajority =
+                now.minInsyncReplicas() > now.stored().members().current().size() / 2 + 1;
+        LeaderTerm term = lead;
+        return term != null && term.isWaitedFor() && aboveMajority
+                ? Optional.of("not all of the " + now.minInsyncReplicas()
+                        + " replicas that min.insync.replicas asks for have it")
+                : Optional.empty();
+    }
+}

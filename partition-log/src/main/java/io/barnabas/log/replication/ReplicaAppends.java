@@ -1,0 +1,93 @@
+package io.barnabas.log.replication;
+
+import io.barnabas.log.AppendOutcome;
+import io.barnabas.log.AppendRefusal;
+import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.ProducerContext;
+import io.barnabas.log.RecordValidator;
+import io.barnabas.log.rules.BatchCheck;
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.TransactionEnd;
+import io.barnabas.log.rules.TransactionMarker;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks the batches that clients and transaction coordinators send to a replica, and passes them to its lane. */
+final class ReplicaAppends {
+
+    private final LocalReplica replica;
+    private final ReplicaEnvironment environment;
+    private final AppendIntake intake;
+
+    ReplicaAppends(LocalReplica replica, ReplicaEnvironment environment) {
+        this.replica = replica;
+        this.environment = environment;
+        this.intake = new AppendIntake(environment.intake(), environment.unpacking(), environment.clockMs());
+    }
+
+    CompletableFuture<AppendOutcome> append(
+            ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable release) {
+        CompletableFuture<AppendOutcome> appended = intake.take(batch, replica.config(), validator, valid -> {
+            PendingAppend pending = new PendingAppend(
+                    valid,
+                    new PendingAppend.Origin.Client(producer),
+                    acks,
+                    counted(valid, batch, release),
+                    new CompletableFuture<>());
+            replica.execute(() -> lead(pending));
+            return pending.outcome();
+        });
+        appended.whenComplete((outcome, error) -> {
+            if (!(outcome instanceof AppendOutcome.Appended)) {
+                release.run();
+            }
+        });
+        return appended;
+    }
+
+    CompletableFuture<AppendOutcome> endTransaction(TransactionEnd end) {
+        ByteBuffer marker = TransactionMarker.of(end, environment.clockMs().getAsLong());
+        PendingAppend pending = new PendingAppend(
+                new BatchCheck.Valid(BatchHeader.parse(marker, 0), marker, BatchCheck.NO_TIME),
+                new PendingAppend.Origin.Marker(end),
+                Acks.MAJORITY,
+                () -> {},
+                new CompletableFuture<>());
+        replica.execute(() -> lead(pending));
+        return pending.outcome();
+    }
+
+    private void lead(PendingAppend append) {
+        ReplicaDriver running = replica.running();
+        Optional<String> backlog = replica.remote().refusal();
+        if (running == null) {
+            String reason = replica.failure().orElse(null);
+            append.refuse(
+                    reason == null ? AppendRefusal.CLOSED : AppendRefusal.STORAGE_FAILED,
+                    replica + " " + (reason == null ? "is not open" : reason));
+        } else if (replica.config().tiering().needsRepair()) {
+            append.refuse(AppendRefusal.NOT_LEADER, replica + " is being repaired from the remote storage");
+        } else if (append.origin() instanceof PendingAppend.Origin.Client && backlog.isPresent()) {
+            // Markers pass: uploads may be waiting for the end of a transaction.
+            append.refuse(AppendRefusal.STORAGE_FAILED, backlog.get());
+        } else {
+            running.lead(append);
+        }
+    }
+
+    /**
+     * Counts the memory of a batch that the topic's settings have changed: the changed one is held beside the original, for
+     * as long.
+     */
+    private Runnable counted(BatchCheck.Valid stored, ByteBuffer sent, Runnable release) {
+        if (stored.bytes() == sent) {
+            return release;
+        }
+        Runnable giveBack = environment.unpacking().hold(stored.bytes().remaining());
+        return () -> {
+            giveBack.run();
+            release.run();
+        };
+    }
+}

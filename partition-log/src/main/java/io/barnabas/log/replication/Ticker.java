@@ -1,0 +1,62 @@
+package io.barnabas.log.replication;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Ticks those replicas of a {@link Lane} for which time matters now: they have no leader, or they lead and something is
+ * outstanding. An idle replica is not among them, and costs nothing.
+ */
+final class Ticker {
+
+    /** Ticks take at most one part in so many of the lane's time, however many replicas hold elections. */
+    private static final int SHARE = 5;
+
+    private final Lane lane;
+    private final long electionTimeoutNs;
+    private List<ReplicaDriver> due = new ArrayList<>();
+    /** Whether a replica is due and no tick is under way. */
+    private volatile boolean isWanted;
+
+    private volatile long notBeforeNs = System.nanoTime();
+
+    Ticker(Lane lane, long electionTimeoutNs) {
+        this.lane = lane;
+        this.electionTimeoutNs = electionTimeoutNs;
+    }
+
+    /** How long a follower waits for its leader to announce itself again. */
+    long electionTimeoutNs() {
+        return electionTimeoutNs;
+    }
+
+    /** Gives a replica the next tick. Called on the lane, once until that tick. */
+    void add(ReplicaDriver driver) {
+        if (due.isEmpty()) {
+            isWanted = true;
+        }
+        due.add(driver);
+    }
+
+    /** Called by the node's clock. */
+    void tick() {
+        if (isWanted && System.nanoTime() - notBeforeNs >= 0) {
+            isWanted = false;
+            lane.execute(this::tickAll);
+        }
+    }
+
+    private void tickAll() {
+        long nowNs = System.nanoTime();
+        // With thousands of elections at the same time, replicas would else ask again before their first vote requests
+        // are
+        // read.
+        boolean mayAsk = !lane.outbox().isJammed();
+        List<ReplicaDriver> drivers = due;
+        due = new ArrayList<>();
+        for (ReplicaDriver driver : drivers) {
+            driver.ticked(nowNs, mayAsk);
+        }
+        notBeforeNs = nowNs + SHARE * (System.nanoTime() - nowNs);
+    }
+}
