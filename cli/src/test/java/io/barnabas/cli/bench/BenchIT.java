@@ -192,6 +192,17 @@ class BenchIT {
     }
 
     @Test
+    void partitionsAreWrittenAgainAfterTheCommandThatKillsANode() throws Exception {
+        Path victim = scratch.resolve("victim");
+
+        Map<String, Double> figures = bench("partitions", "--partitions", "3", "--kill", "echo $NODE > " + victim);
+
+        assertThat(Files.readString(victim).strip()).isIn("1", "2", "3");
+        assertThat(figures.get("after a kill: all partitions written s"))
+                .isGreaterThan(figures.get("after a kill: all partitions serve s"));
+    }
+
+    @Test
     void groupsAreMeasured() throws Exception {
         // Members learn of a rebalance by their heartbeats, which are three seconds apart by default.
         Path settings = Files.writeString(scratch.resolve("members.properties"), "heartbeat.interval.ms=100\n");
@@ -270,7 +281,11 @@ class BenchIT {
     void aComparisonGoesOnWhenOneSystemFailsAndLeavesNothingBehind() throws Exception {
         Path directory = Files.createDirectory(scratch.resolve("compare"));
         List<Workload> workloads = Workload.parseAll(
-                List.of("start", "produce:records=500:warm-up=0", "restart:partitions=5"),
+                List.of(
+                        "start",
+                        "produce:records=500:warm-up=0",
+                        "failover-silent:kills=1:calm=0",
+                        "restart:partitions=5"),
                 List.of(),
                 List.of(),
                 Map.of());
@@ -290,7 +305,15 @@ class BenchIT {
         assertThat(comparison.runs())
                 .extracting(run -> run.system() + " " + run.measurement().workload())
                 .containsExactly(
-                        "Barnabas start", "Barnabas produce:records=500:warm-up=0", "Barnabas restart:partitions=5");
+                        "Barnabas start",
+                        "Barnabas produce:records=500:warm-up=0",
+                        "Barnabas failover-silent:kills=1:calm=0",
+                        "Barnabas restart:partitions=5");
+        assertThat(comparison.rows())
+                .as("the producer notices a frozen leader only by its request timeout")
+                .filteredOn(row -> row.figure().equals("longest silence max"))
+                .singleElement()
+                .satisfies(row -> assertThat(row.candidate().get(1)).isBetween(400.0, 60_000.0));
         assertThat(comparison.rows())
                 .filteredOn(row -> row.figure().startsWith("share of the machine's"))
                 .singleElement()
