@@ -1,6 +1,7 @@
 package io.barnabas.log.replication;
 
 import io.barnabas.log.replication.rules.DiskWatch;
+import io.barnabas.log.replication.rules.ElectionClock;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.Message;
 import io.barnabas.log.replication.rules.ReplicaState;
@@ -21,9 +22,11 @@ final class ElectionTimer {
     private final LocalReplica replica;
     private final ReplicaEnvironment environment;
     private final ElectionBackoff candidacy;
+    private final ElectionClock clock;
     private final DiskWatch disk = new DiskWatch();
 
-    ElectionTimer(ReplicaDriver driver, LocalReplica replica, ReplicaEnvironment environment) {
+    ElectionTimer(ReplicaDriver driver, LocalReplica replica, ReplicaEnvironment environment, ElectionClock clock) {
+        this.clock = clock;
         this.driver = driver;
         this.replica = replica;
         this.environment = environment;
@@ -38,14 +41,15 @@ final class ElectionTimer {
             return;
         }
         if (driver.state().role() instanceof Following follower && !follower.lost()) {
-            if (follower.history().isPresent() || !candidacy.hasTimedOut(nowNs, electionTimeoutNs)) {
+            if (follower.history().isPresent() || !candidacy.hasTimedOut(clock.at(nowNs), electionTimeoutNs)) {
                 return;
             }
             driver.happen(new Event.LeaderLost());
         }
         // Before the metadata has told of the partition, the replica does not know how many copies a record needs.
         boolean mayWin = !disk.standsStill() && !replica.preference().isEmpty() && hearsMajority();
-        if (candidacy.isDue(nowNs, electionTimeoutNs, replica.preference(), this::mayStand)) {
+        if (candidacy.isDue(clock.at(nowNs), electionTimeoutNs, replica.preference(), this::mayStand)) {
+            clock.step();
             boolean stands = mayWin && driver.members().isVoter(driver.state().self());
             driver.happen(stands ? new Event.StartElection() : new Event.LeaderSought());
         }
@@ -89,8 +93,19 @@ final class ElectionTimer {
         disk.moves();
     }
 
-    /** Notes a candidate's vote request, after this replica has decided about it. */
-    void asked(Message.VoteRequest ask) {
+    /** Notes a message, after this replica has decided about it. */
+    void heard(Message message) {
+        switch (message) {
+            case Message.VoteRequest ask -> {
+                clock.step();
+                asked(ask);
+            }
+            case Message.VoteResponse _, Message.BeginEpoch _, Message.Follow _ -> clock.step();
+            default -> {}
+        }
+    }
+
+    private void asked(Message.VoteRequest ask) {
         ReplicaState after = driver.state();
         if (!ask.position().isAtLeast(after.position())) {
             // The candidate's log is behind this replica's, which therefore stands for election without delay.

@@ -74,7 +74,7 @@ final class ReplicaDriver {
         this.ticker = environment.lanes().tickerOf(replica.partitionId());
         this.log = log;
         this.state = state;
-        this.watch = new ElectionTimer(this, replica, environment);
+        this.watch = new ElectionTimer(this, replica, environment, ticker.electionClock());
         this.leader = new LeaderRole(this, replica, environment, log);
         due.forEach(effect -> steps.add(new QueuedStep.Take(effect, Payload.NOTHING)));
     }
@@ -234,9 +234,7 @@ final class ReplicaDriver {
             leaderWatermark = follower.history().isPresent() ? told.highWatermark() : UNKNOWN;
             show();
         }
-        if (message instanceof Message.VoteRequest ask) {
-            watch.asked(ask);
-        }
+        watch.heard(message);
         if (message instanceof Message.Synced) {
             leader.followed();
         }

@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.replication.rules.ElectionClock;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,6 +15,7 @@ final class Ticker {
 
     private final Lane lane;
     private final long electionTimeoutNs;
+    private final ElectionClock electionClock = new ElectionClock(System.nanoTime());
     private List<ReplicaDriver> due = new ArrayList<>();
     /** Whether a replica is due and no tick is under way. */
     private volatile boolean isWanted;
@@ -28,6 +30,11 @@ final class Ticker {
     /** How long a follower waits for its leader to announce itself again. */
     long electionTimeoutNs() {
         return electionTimeoutNs;
+    }
+
+    /** The clock that the elections of this lane share. */
+    ElectionClock electionClock() {
+        return electionClock;
     }
 
     /** Gives a replica the next tick. Called on the lane, once until that tick. */
