@@ -3,14 +3,14 @@
  * events, and carries out the effects that it returns.
  *
  * <pre>
- *   other nodes --> PeerMonitor ---.                     .--> ReplicaLog --> disk threads
- *   clients -----> LocalReplica ---+--> ReplicaDriver ---+--> FollowerStream --> ReplicaNetwork
- *   the clock ---> PeerMonitor ----'    (rules)          '--> LeaderTerm --> answers to clients
+ *   other nodes --> PeerMonitor ---.                     .--> ReplicaLog --> LogWriter --> DiskWriter
+ *   clients -----> LocalReplica ---+--> ReplicaDriver ---+--> FollowerStream --> Outbox
+ *   the clock ---> Ticker ---------'    (rules)          '--> LeaderRole --> answers to clients
  * </pre>
  *
  * <p>All events and effects of one replica are handled one after the other on its {@link
- * io.barnabas.log.replication.Lane}, by the threads that bring them. No thread waits for the disk: what must be durable
- * first holds up the steps that follow, not the thread.
+ * io.barnabas.log.replication.Lane}. A lane never waits for the disk: what must be durable
+ * first holds up the steps that follow, not the lane.
  */
 @NullMarked
 package io.barnabas.log.replication;
