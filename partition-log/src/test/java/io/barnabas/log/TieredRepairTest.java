@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,8 +88,15 @@ class TieredRepairTest {
                             .join())
                     .isInstanceOf(AppendOutcome.Refused.class);
 
+            // The node reports a leader to the metadata when it is told that the leader serves.
+            AtomicBoolean isAnnounced = new AtomicBoolean();
+            partition
+                    .hosts
+                    .host(1)
+                    .onElected(elected -> isAnnounced.set(elected.leadership().local()));
             partition.store.fail();
             awaitRepair(partition);
+            until(() -> assertThat(isAnnounced).isTrue());
             partition.write(5);
             partition.awaitIntactBucket();
             assertThat(partition.readAll()).isEqualTo(partition.written);
