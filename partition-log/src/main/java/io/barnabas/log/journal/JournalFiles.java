@@ -42,10 +42,10 @@ final class JournalFiles implements Closeable {
     /** Begins a journal in new files, or in those of an earlier journal that is not needed any more. */
     static JournalFiles begin(SegmentFiles files, Path directory, JournalConfig config) throws IOException {
         files.createDirectory(directory);
-        FileChannel first = files.open(fileOf(directory, 0));
+        FileChannel first = files.openUncached(fileOf(directory, 0), Round.BLOCK);
         FileChannel second;
         try {
-            second = files.open(fileOf(directory, 1));
+            second = files.openUncached(fileOf(directory, 1), Round.BLOCK);
         } catch (IOException e) {
             first.close();
             throw e;

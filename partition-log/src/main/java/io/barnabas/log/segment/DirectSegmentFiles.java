@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -38,6 +39,22 @@ record DirectSegmentFiles(OpenSegments openSegments) implements SegmentFiles {
     @Override
     public FileChannel openExisting(Path file) throws IOException {
         return FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    }
+
+    @Override
+    public FileChannel openUncached(Path file, int blockBytes) throws IOException {
+        FileChannel cached = open(file);
+        try {
+            if (blockBytes % Files.getFileStore(file).getBlockSize() != 0) {
+                return cached;
+            }
+            FileChannel uncached = FileChannel.open(file, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
+            cached.close();
+            return uncached;
+        } catch (IOException | UnsupportedOperationException e) {
+            // The file system has no direct I/O.
+            return cached;
+        }
     }
 
     @Override

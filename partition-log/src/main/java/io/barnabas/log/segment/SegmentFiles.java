@@ -54,6 +54,14 @@ public interface SegmentFiles {
         return open(file);
     }
 
+    /**
+     * Opens a file as {@link #open} does, to be written past the page cache where the file system allows that. The address,
+     * position and size of each write must be multiples of {@code blockBytes}.
+     */
+    default FileChannel openUncached(Path file, int blockBytes) throws IOException {
+        return open(file);
+    }
+
     /** When a file was created, in milliseconds since 1970, as well as the file system knows. */
     long createdMs(Path file) throws IOException;
 
