@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -126,6 +127,15 @@ public final class PartitionsBench {
 
     /** Writes a record to each partition, and waits until all are acknowledged, however long that takes. */
     static Acknowledgements writeEach(ClusterClient cluster, List<TopicPartition> partitions, long begun) {
+        // One producer for each topic: a producer looks at all its partitions whenever it sends a request.
+        return Acknowledgements.all(
+                begun,
+                partitions.stream().collect(Collectors.groupingBy(TopicPartition::topic)).values().stream()
+                        .map(ofTopic -> writeTopic(cluster, ofTopic, begun))
+                        .toList());
+    }
+
+    private static Acknowledgements writeTopic(ClusterClient cluster, List<TopicPartition> partitions, long begun) {
         Map<String, Object> config = new HashMap<>(Leaders.backoff(partitions.size()));
         config.put(ProducerConfig.ACKS_CONFIG, "all");
         config.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_SIZE);
@@ -144,7 +154,7 @@ public final class PartitionsBench {
                     },
                     sent);
         }
-        return Acknowledgements.all(begun, List.of(sent));
+        return sent;
     }
 
     /** Measures idle nodes. The first half of the time is for work that is still under way; the second is measured. */
