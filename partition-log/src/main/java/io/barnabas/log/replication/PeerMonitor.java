@@ -30,6 +30,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     private final int nodeId;
     private final ReplicaNetwork network;
     private final Lanes lanes;
+    private final long configuredTimeoutMs;
     private final Map<UUID, LocalReplica> replicas;
     private final FailureDetector watch;
     /** The nodes that are alive by {@link #watch}, for readers that must not wait for its lock. */
@@ -43,7 +44,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     private final Set<Byte> passedOver = ConcurrentHashMap.newKeySet();
 
     /** After a longer pause the other nodes may have taken this one for gone, and elected other leaders. */
-    private final long longestNapNs;
+    private volatile long longestNapNs;
 
     private volatile long lookedNs = System.nanoTime();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
@@ -54,11 +55,17 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         this.nodeId = nodeId;
         this.network = network;
         this.lanes = lanes;
-        this.longestNapNs =
-                TimeUnit.MILLISECONDS.toNanos(Math.max(peerTimeoutMs - TICKS_PER_BEAT * TICK_MS, peerTimeoutMs / 2));
+        this.configuredTimeoutMs = peerTimeoutMs;
         this.replicas = replicas;
         this.watch = new FailureDetector(peerTimeoutMs, TICK_MS, nowMs());
         this.beat = MessageCodec.beat(UUID.randomUUID()).asReadOnlyBuffer();
+        adaptTimeout();
+    }
+
+    private void adaptTimeout() {
+        long timeoutMs = FailureDetector.timeoutMs(configuredTimeoutMs, replicas.size());
+        watch.setTimeout(timeoutMs);
+        longestNapNs = TimeUnit.MILLISECONDS.toNanos(Math.max(timeoutMs - TICKS_PER_BEAT * TICK_MS, timeoutMs / 2));
     }
 
     private static long nowMs() {
@@ -95,6 +102,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             }
             List<Integer> silent;
             synchronized (watch) {
+                adaptTimeout();
                 readMs.forEach(watch::read);
                 silent = watch.silent(nowMs());
                 silent.forEach(alive::remove);

@@ -55,9 +55,7 @@ final class Ticker {
 
     private void tickAll() {
         long nowNs = System.nanoTime();
-        // With thousands of elections at the same time, replicas would else ask again before their first vote requests
-        // are
-        // read.
+        // With thousands of elections at a time, replicas would else ask again before their requests are read.
         boolean mayAsk = !lane.outbox().isJammed();
         List<ReplicaDriver> drivers = due;
         due = new ArrayList<>();

@@ -273,7 +273,8 @@ public final class NodeKeys {
     public static final Setting<Integer> PARTITION_NODE_TIMEOUT_MS =
             REPLICATION.add("partition.node.timeout.ms", integer(100, DAY_MS), 1000, """
             Time without a heartbeat after which the partitions that a node leads elect new leaders. A node whose process has
-            ended is noticed at once. A smaller value fails over sooner, and more often without need on a busy machine.""");
+            ended is noticed at once. A smaller value fails over sooner, and more often without need on a busy machine.
+            On a node with more than 20,000 replicas the time grows in proportion to their number.""");
     public static final Setting<Integer> BROKER_HEARTBEAT_INTERVAL_MS =
             REPLICATION.add("broker.heartbeat.interval.ms", integer(10, DAY_MS), 500, """
             Interval of the node's heartbeats to the metadata quorum.""");

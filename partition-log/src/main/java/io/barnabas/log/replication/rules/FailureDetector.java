@@ -14,7 +14,10 @@ import java.util.UUID;
  */
 public final class FailureDetector {
 
-    private final long peerTimeoutMs;
+    /** With more replicas than this on a node, the timeout grows in proportion. */
+    private static final int MANY_REPLICAS = 20_000;
+
+    private long peerTimeoutMs;
     private final long intervalMs;
     private final Map<Integer, Heard> nodes = new HashMap<>();
     private long lookedMs;
@@ -31,6 +34,19 @@ public final class FailureDetector {
         this.peerTimeoutMs = peerTimeoutMs;
         this.intervalMs = intervalMs;
         this.lookedMs = nowMs;
+    }
+
+    /**
+     * Returns the timeout of a node with a number of replicas. Such a node has long garbage collections, and its elections take
+     * seconds of all nodes' processors, during which more of them would seem silent.
+     */
+    public static long timeoutMs(long configuredMs, int replicas) {
+        return configuredMs * Math.max(replicas, MANY_REPLICAS) / MANY_REPLICAS;
+    }
+
+    /** Changes how long a node may be silent. */
+    public void setTimeout(long timeoutMs) {
+        peerTimeoutMs = timeoutMs;
     }
 
     /**

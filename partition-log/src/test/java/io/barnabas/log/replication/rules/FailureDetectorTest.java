@@ -18,6 +18,17 @@ class FailureDetectorTest {
     }
 
     @Test
+    void onlyANodeWithVeryManyReplicasWaitsLonger() {
+        assertThat(FailureDetector.timeoutMs(1_000, 0)).isEqualTo(1_000);
+        assertThat(FailureDetector.timeoutMs(1_000, 20_000)).isEqualTo(1_000);
+        FailureDetector detector = new FailureDetector(1_000, 10_000, 0);
+        detector.setTimeout(FailureDetector.timeoutMs(1_000, 100_000));
+        detector.heard(2, new UUID(1, 1), 0);
+        assertThat(detector.silent(5_000)).isEmpty();
+        assertThat(detector.silent(5_001)).containsExactly(2);
+    }
+
+    @Test
     void aNodeThatIsSilentForTooLongIsGone() {
         watch.heard(2, PROCESS, 0);
         looksUntil(100, 1_000);
