@@ -165,8 +165,19 @@ class JournalTest {
         disk.failWrites(new IOException("No space left on device"));
         hosts.start(NODE);
         disk.failWrites(null);
+        assertThat(hosts.host(NODE).remains(partition).get()).contains(new LogRemains(0, 3, 0));
         hosts.recover(NODE, partition);
         assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    @Test
+    void aRecoverySavesTheRecordsBehindADamagedRound() throws Exception {
+        losePower();
+        damageRound(2);
+        hosts.start(NODE);
+        assertThat(hosts.host(NODE).remains(partition).get()).contains(new LogRemains(0, 3, 1));
+        hosts.recover(NODE, partition);
+        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "2=c");
     }
 
     @Test

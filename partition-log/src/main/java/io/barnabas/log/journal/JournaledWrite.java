@@ -48,7 +48,8 @@ public record JournaledWrite(long from, long to, Batches batches) {
         return isWhole;
     }
 
-    private List<Pending> batchesFrom(long offset) throws IOException {
+    /** Reads the batches that begin at or above an offset. */
+    public List<Pending> batchesFrom(long offset) throws IOException {
         ByteBuffer bytes = batches.read();
         List<Pending> found = new ArrayList<>();
         for (int at = 0; at < bytes.limit(); ) {

@@ -100,15 +100,19 @@ final class JournalRecovery implements ReplicaLog.Replay {
 
     /** Removes the journal's mark, unless a replica needs it; returns whether a new journal may begin. */
     boolean release() {
-        // A damaged journal is not kept: at the next start it would stop the replicas that were repaired since.
-        if (directory.offline().isPresent()
-                || scan.damage().isEmpty() && !unreplayed().isEmpty()) {
+        boolean isNeeded = !unreplayed().isEmpty();
+        // A damaged journal loses its mark: at the next start it would stop the replicas that were repaired since.
+        if (directory.offline().isPresent() || scan.damage().isEmpty() && isNeeded) {
             return false;
         }
         try {
             directory.storeJournalMark(null).join();
         } catch (CompletionException e) {
             LOG.warn("the mark of the journal of {} cannot be removed: {}", directory, e.getMessage());
+            return false;
+        }
+        if (isNeeded) {
+            // Until the node stops, a recovery can still save the records behind the damage.
             return false;
         }
         close();

@@ -117,7 +117,7 @@ public final class ReplicaHost implements PartitionHost {
                         config.retentionCheckMs()),
                 metrics);
         this.opener = new ReplicaOpener(config, () -> dynamic, environment, replicas, specs, forUpkeep);
-        this.survey = new ReplicaSurvey(environment);
+        this.survey = new ReplicaSurvey(environment, opener);
         this.moves = new ReplicaMoves(directories, config.files(), () -> dynamic.moveBytesPerSecond(), new ForMoves());
         this.chores = new ReplicaChores(
                 worklists,

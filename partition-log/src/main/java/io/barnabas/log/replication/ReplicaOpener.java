@@ -211,7 +211,7 @@ final class ReplicaOpener {
     }
 
     /** Returns the writes that the journal keeps for a replica which could not be opened. */
-    private List<JournaledWrite> unreplayed(UUID id) throws IOException {
+    List<JournaledWrite> unreplayed(UUID id) throws IOException {
         long truncations = RecoveryPoint.read(directories.recoveryPoint(id), point -> new CompletableFuture<>())
                 .truncations();
         return environment

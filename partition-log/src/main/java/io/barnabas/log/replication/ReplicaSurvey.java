@@ -1,10 +1,12 @@
 package io.barnabas.log.replication;
 
 import io.barnabas.log.LogRemains;
+import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.segment.LogSurvey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,10 +21,12 @@ final class ReplicaSurvey {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaSurvey.class);
 
     private final ReplicaEnvironment environment;
+    private final ReplicaOpener opener;
     /** A replica that is repaired or recovered is a new object, and the result for the old one goes with it. */
     private final Map<LocalReplica, CompletableFuture<Optional<LogRemains>>> results = new WeakHashMap<>();
 
-    ReplicaSurvey(ReplicaEnvironment environment) {
+    ReplicaSurvey(ReplicaEnvironment environment, ReplicaOpener opener) {
+        this.opener = opener;
         this.environment = environment;
     }
 
@@ -45,14 +49,30 @@ final class ReplicaSurvey {
                     .filesOf(partitionId)
                     .map(root -> root.resolve(LocalReplica.LOG_DIRECTORY))
                     .filter(Files::isDirectory);
-            return Optional.of(
-                    log.isEmpty()
-                            ? LogRemains.NOTHING
-                            : LogSurvey.run(environment.files(), log.get(), startOffset(log.get())));
+            long start = log.map(this::startOffset).orElse(0L);
+            LogRemains inSegments =
+                    log.isEmpty() ? LogRemains.NOTHING : LogSurvey.run(environment.files(), log.get(), start);
+            return Optional.of(withJournal(inSegments, opener.unreplayed(partitionId), start));
         } catch (IOException e) {
             LOG.warn("cannot find out what is left of the replica of partition {}: {}", partitionId, e.getMessage());
             return Optional.empty();
         }
+    }
+
+    /** Adds the writes that {@link ReplicaSalvage} would append from the journal. */
+    private static LogRemains withJournal(LogRemains inSegments, List<JournaledWrite> writes, long startOffset)
+            throws IOException {
+        LogRemains remains = inSegments;
+        for (JournaledWrite write : writes) {
+            long end = Math.max(remains.endOffset(), startOffset);
+            if (write.to() > end) {
+                remains = new LogRemains(
+                        write.batchesFrom(0).getLast().header().partitionLeaderEpoch(),
+                        write.to(),
+                        remains.lostOffsets() + Math.max(0, write.from() - end));
+            }
+        }
+        return remains;
     }
 
     private long startOffset(Path log) {
