@@ -23,7 +23,8 @@ import picocli.CommandLine.Spec;
         name = "dump",
         description = {
             "Print segments, batches, epochs, producers, snapshots and index entries, a line each.",
-            "Nothing is changed. While a node has the files open, its index entries are left out."
+            "Batches that a crash has left in the journal only follow those of the segments, with source=journal.",
+            "Nothing is changed. While a node has the files open, its index entries and its journal are left out."
         },
         mixinStandardHelpOptions = true,
         footer = {

@@ -20,7 +20,8 @@ import picocli.CommandLine.Spec;
         name = "verify",
         description = {
             "Check every CRC, offset, epoch, size, name, index entry and snapshot, and say what is wrong.",
-            "Nothing is changed. While a node has the files open, its index entries are left out.",
+            "After a crash the journal is checked too, and what it restores is no damage. Nothing is changed.",
+            "While a node has the files open, its index entries, journal and recovery points are left out.",
             "Exit code 0 when the files are well, 1 when something is damaged, 2 when wrongly called."
         },
         mixinStandardHelpOptions = true,
@@ -52,6 +53,7 @@ final class LogVerifyCommand implements Callable<Integer> {
                 }
             });
             out.println(summary(verdict));
+            verdict.unchecked().ifPresent(what -> out.println("not checked: " + what));
             return verdict.damages() == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (IOException e) {
             throw new CommandFailedException(Failures.line(e), e);
@@ -77,6 +79,9 @@ final class LogVerifyCommand implements Callable<Integer> {
                         verdict.batches(),
                         verdict.bytes(),
                         verdict.indexesRead());
-        return looked + (verdict.damages() == 0 ? "no damage" : verdict.damages() + " damaged places");
+        String journaled = verdict.journaledBatches() == 0
+                ? ""
+                : "; " + verdict.journaledBatches() + " more batches are only in the journal";
+        return looked + (verdict.damages() == 0 ? "no damage" : verdict.damages() + " damaged places") + journaled;
     }
 }

@@ -95,7 +95,10 @@ class LogCommandsTest {
                 .containsExactly(
                         "damage: " + segment + " byte 0 offset 0: the CRC of the batch at offset 0 is wrong",
                         "1 partitions, 1 segments, 3 batches, " + Files.size(segment)
-                                + " bytes, index entries of 0 partitions: 1 damaged places");
+                                + " bytes, index entries of 0 partitions: 1 damaged places",
+                        "not checked: the journal and the recovery points, because " + data.resolve("replicas")
+                                + " is missing. The newest records may be in the journal only, and a lost end of a log may"
+                                + " go unnoticed");
     }
 
     @Test

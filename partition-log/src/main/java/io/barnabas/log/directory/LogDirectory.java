@@ -33,8 +33,8 @@ public final class LogDirectory {
     static final String LOG_NAME = "log";
 
     private static final String PARTITIONS = "partitions";
-    private static final String JOURNAL = "journal";
-    private static final String STATES = "replicas";
+    static final String JOURNAL = "journal";
+    static final String STATES = "replicas";
     private static final String DAMAGED_STATES = "replicas-damaged";
     private static final String PROBE = ".probe";
     private static final int PROBE_BYTES = 4096;

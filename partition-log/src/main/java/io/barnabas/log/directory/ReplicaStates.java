@@ -108,9 +108,22 @@ final class ReplicaStates implements Closeable {
      * @throws DamagedException when stored states may be missing
      */
     ReplicaStates(Path directory) throws IOException {
-        Files.createDirectories(directory);
+        this(Files.createDirectories(directory), RocksDB::open);
+    }
+
+    /** Opens an existing store without changing any of its files; nothing can be stored in it. */
+    static ReplicaStates readOnly(Path directory) throws IOException {
+        return new ReplicaStates(directory, RocksDB::openReadOnly);
+    }
+
+    @FunctionalInterface
+    private interface Opener {
+        RocksDB open(Options options, String directory) throws RocksDBException;
+    }
+
+    private ReplicaStates(Path directory, Opener opener) throws IOException {
         try {
-            db = open(directory);
+            db = open(directory, opener);
         } catch (IOException | RuntimeException e) {
             closeOptions();
             throw e;
@@ -118,14 +131,14 @@ final class ReplicaStates implements Closeable {
         changes = new GroupCommit<>("replica-states", this::write);
     }
 
-    private RocksDB open(Path directory) throws IOException {
+    private RocksDB open(Path directory, Opener opener) throws IOException {
         Optional<Path> log = WriteAheadLog.newestIn(directory);
         if (log.isEmpty() && Files.exists(directory.resolve("CURRENT"))) {
             // RocksDB would go on with the states that it had before.
             throw new DamagedException(directory, "its write-ahead log is gone", null);
         }
         try {
-            return RocksDB.open(options, directory.toString());
+            return opener.open(options, directory.toString());
         } catch (RocksDBException e) {
             if (!DatabaseFiles.areDamaged(directory, e)) {
                 throw cannotOpen(directory, e);
@@ -137,7 +150,7 @@ final class ReplicaStates implements Closeable {
         // The write that a crash has torn was never acknowledged.
         options.setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery);
         try {
-            return RocksDB.open(options, directory.toString());
+            return opener.open(options, directory.toString());
         } catch (RocksDBException e) {
             throw DatabaseFiles.areDamaged(directory, e)
                     ? new DamagedException(directory, String.valueOf(e.getMessage()), e)

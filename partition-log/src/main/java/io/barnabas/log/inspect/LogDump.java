@@ -5,6 +5,7 @@ import io.barnabas.log.directory.PartitionProperties;
 import io.barnabas.log.index.IndexEntry;
 import io.barnabas.log.index.IndexReader;
 import io.barnabas.log.inspect.ReplicaFiles.SegmentPath;
+import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.replication.ProducerSnapshot;
 import io.barnabas.log.replication.StartOffsetFile;
 import io.barnabas.log.rules.BatchHeader;
@@ -14,17 +15,20 @@ import io.barnabas.log.rules.RecordStream;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.LogNotes;
+import io.barnabas.log.segment.Pending;
 import io.barnabas.log.segment.SegmentWalk;
 import io.barnabas.log.segment.SegmentWalk.Batch;
 import io.barnabas.log.segment.SegmentWalk.Unreadable;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.record.internal.CompressionType;
@@ -32,17 +36,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the contents of a replica's files, as a stream of items: a kind (partition, snapshot, epoch, producer, segment,
- * batch, record, damaged, index) and named values.
+ * batch, record, damaged, journal, index) and named values. Batches that only the journal has follow those of the segments.
  */
 public final class LogDump {
 
     private static final int UNKNOWN_CODEC = 5;
     private static final int MOST_HEADERS = 100;
+    /** The position of a batch that is in no segment. */
+    private static final long IN_JOURNAL = -1;
 
     private final ReplicaFiles replica;
+    private final DurableState state;
     private final Options options;
     private final BiConsumer<String, Map<String, @Nullable Object>> items;
     private final DecompressionBudget unpacking = DecompressionBudget.alone();
+    /** The base offsets of the undamaged batches in the segments that the journal may have too. */
+    private final Set<Long> inSegments = new HashSet<>();
+
     private int epoch = -1;
 
     /**
@@ -59,17 +69,23 @@ public final class LogDump {
         }
     }
 
-    private LogDump(ReplicaFiles replica, Options options, BiConsumer<String, Map<String, @Nullable Object>> items) {
+    private LogDump(ReplicaFiles replica, DurableState state, Options options, BiConsumer<String, Map<String, @Nullable Object>> items) {
+        this.state = state;
         this.replica = replica;
         this.options = options;
         this.items = items;
     }
 
-    /** Passes the items of one replica to {@code items}, one at a time. */
+    /** Passes the items of one replica's files to {@code items}, without the journal; {@link Inspection} adds that. */
     public static void dump(
             ReplicaFiles replica, Options options, BiConsumer<String, Map<String, @Nullable Object>> items)
             throws IOException {
-        new LogDump(replica, options, items).run();
+        dump(replica, DurableState.UNKNOWN, options, items);
+    }
+
+    static void dump(ReplicaFiles replica, DurableState state, Options options, BiConsumer<String, Map<String, @Nullable Object>> items)
+            throws IOException {
+        new LogDump(replica, state, options, items).run();
     }
 
     private void run() throws IOException {
@@ -84,8 +100,34 @@ public final class LogDump {
                 segment(segments.get(i));
             }
         }
+        journal();
         if (replica.only().isEmpty()) {
             index();
+        }
+    }
+
+    private void journal() throws IOException {
+        List<JournaledWrite> writes = state.journaled();
+        if (writes.isEmpty()) {
+            return;
+        }
+        Map<String, @Nullable Object> fields =
+                ordered("offset", writes.getFirst().from(), "last_offset", writes.getLast().to() - 1);
+        if (replica.only().isPresent()) {
+            fields.put("left_out", "give the partition's directory to see the batches that only the journal has");
+            items.accept("journal", fields);
+            return;
+        }
+        items.accept("journal", fields);
+        for (JournaledWrite write : writes) {
+            for (Pending batch : write.batchesFrom(0)) {
+                BatchHeader header = batch.header();
+                if (options.holds(header)
+                        && header.nextOffset() > state.point().getStartOffset()
+                        && !inSegments.contains(header.baseOffset())) {
+                    batch(new Batch(header, IN_JOURNAL, Optional.of(batch.bytes().getFirst())));
+                }
+            }
         }
     }
 
@@ -191,6 +233,9 @@ public final class LogDump {
                 switch (step) {
                     case Batch batch -> {
                         next = batch.header().baseOffset() + 1;
+                        if (batch.bytes().isPresent() && isJournaled(batch.header())) {
+                            inSegments.add(batch.header().baseOffset());
+                        }
                         batch(batch);
                     }
                     case Unreadable lost ->
@@ -205,6 +250,11 @@ public final class LogDump {
             }
             items.accept("segment", ordered("file", segment.file().getFileName().toString(), "fault", "deleted now"));
         }
+    }
+
+    private boolean isJournaled(BatchHeader header) {
+        List<JournaledWrite> writes = state.journaled();
+        return !writes.isEmpty() && header.baseOffset() >= writes.getFirst().from();
     }
 
     private void batch(Batch batch) throws IOException {
@@ -253,6 +303,9 @@ public final class LogDump {
                 HexFormat.of().toHexDigits(header.crc()),
                 "crc_fits",
                 batch.bytes().isPresent());
+        if (batch.position() == IN_JOURNAL) {
+            fields.put("source", "journal");
+        }
         items.accept("batch", fields);
         if (options.deep() && batch.bytes().isPresent()) {
             BatchContent.of(header, batch.bytes().get(), unpacking, record -> record(header, record))
@@ -356,7 +409,7 @@ public final class LogDump {
         }
     }
 
-    private static Map<String, @Nullable Object> ordered(@Nullable Object... namesAndValues) {
+    static Map<String, @Nullable Object> ordered(@Nullable Object... namesAndValues) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
             fields.put((String) namesAndValues[i], namesAndValues[i + 1]);

@@ -23,14 +23,16 @@ import org.jspecify.annotations.Nullable;
  * Checks all files of a replica: CRCs, the order of offsets and epochs, names and sizes, that records can be decompressed,
  * and that index, snapshot and the log's own small files agree with the segments. Gaps of offsets within a segment are no
  * fault, as compaction leaves them; between two segments there must be none. Batches after the last snapshot that a crash
- * may have torn are a note only: the next start cuts them.
+ * may have torn are a note only: the next start cuts them. So is a hole that the journal fills; the start cuts the log there
+ * and writes the rest again, so nothing behind it is checked.
  */
 public final class LogVerifier {
 
     private static final Pattern KNOWN = Pattern.compile(
-            "start-offset|aborted-transactions|clean-shutdown|cleaned-offset|needs-repair|\\d{20}\\.snapshot|\\d{20}\\.log(\\.cleaned|\\.swap)?");
+            "start-offset(\\.tmp)?|aborted-transactions|clean-shutdown|cleaned-offset|needs-repair|\\d{20}\\.snapshot|\\d{20}\\.log(\\.cleaned|\\.swap)?");
 
     private final ReplicaFiles replica;
+    private final DurableState state;
     private final boolean inUse;
     private final Consumer<Finding> findings;
     private final SnapshotCheck snapshot;
@@ -39,11 +41,15 @@ public final class LogVerifier {
     private @Nullable IndexCheck index;
     private long batches;
     private long bytes;
+    /** The offset of the first batch that the next start cuts off. */
+    private long tornAt = Long.MAX_VALUE;
 
     /** The progress of reading one segment. */
     private final class Reading {
         final SegmentPath segment;
         final boolean last;
+        /** Whether the journal has the log from {@link #next} on, in place of what the segments have. */
+        boolean replaced;
         long next;
         boolean begun;
         boolean misnamed;
@@ -66,10 +72,12 @@ public final class LogVerifier {
      * @param batches number of batches
      * @param bytes bytes of segment files
      * @param withIndex whether index entries were compared with them
+     * @param journaledBatches number of further batches that only the journal has
      */
-    public record Summary(int segments, long batches, long bytes, boolean withIndex) {}
+    public record Summary(int segments, long batches, long bytes, boolean withIndex, long journaledBatches) {}
 
-    private LogVerifier(ReplicaFiles replica, Consumer<Finding> findings) throws IOException {
+    private LogVerifier(ReplicaFiles replica, DurableState state, Consumer<Finding> findings) throws IOException {
+        this.state = state;
         this.replica = replica;
         this.findings = findings;
         this.inUse = replica.isInUse();
@@ -77,17 +85,22 @@ public final class LogVerifier {
     }
 
     /**
-     * Verifies one replica.
+     * Verifies the files of one replica, without the journal and the recovery point; {@link Inspection} adds those.
      *
      * @param findings is given each finding, in the order of the files
      * @throws IOException when a directory cannot be read at all; a file that cannot be read is a finding
      */
     public static Summary verify(ReplicaFiles replica, Consumer<Finding> findings) throws IOException {
-        return new LogVerifier(replica, findings).run();
+        return verify(replica, DurableState.UNKNOWN, findings);
+    }
+
+    static Summary verify(ReplicaFiles replica, DurableState state, Consumer<Finding> findings) throws IOException {
+        return new LogVerifier(replica, state, findings).run();
     }
 
     private Summary run() throws IOException {
-        long start = readSmallFiles();
+        long start = Math.max(readSmallFiles(), state.point().getStartOffset());
+        long journaledBatches = 0;
         List<SegmentPath> segments = replica.segmentFiles();
         boolean withIndex = openIndex();
         try {
@@ -97,17 +110,24 @@ public final class LogVerifier {
             long end = start;
             boolean whole = true;
             for (int i = 0; i < segments.size(); i++) {
-                Reading reading = read(segments.get(i), i + 1 == segments.size());
+                Reading reading = read(segments.get(i), i + 1 < segments.size() ? segments.get(i + 1) : null);
                 if (reading != null) {
                     end = reading.next;
                     whole = reading.whole && reading.sure;
+                    if (reading.replaced) {
+                        break;
+                    }
                     if (!reading.last && reading.whole) {
                         checkJoin(reading, segments.get(i + 1));
                     }
                 }
             }
-            if (replica.only().isEmpty() && whole) {
-                checkEnd(end);
+            if (replica.only().isEmpty()) {
+                JournalCheck.Replayed replayed = JournalCheck.run(replica, state, start, Math.min(end, tornAt), findings);
+                journaledBatches = replayed.batches();
+                if (whole) {
+                    checkEnd(replayed.endOffset());
+                }
             }
             if (index != null) {
                 index.end(end);
@@ -117,7 +137,7 @@ public final class LogVerifier {
                 index.close();
             }
         }
-        return new Summary(segments.size(), batches, bytes, withIndex);
+        return new Summary(segments.size(), batches, bytes, withIndex, journaledBatches);
     }
 
     /** Checks the small files; returns the log start offset. */
@@ -126,6 +146,8 @@ public final class LogVerifier {
             String name = file.getFileName().toString();
             if (!KNOWN.matcher(name).matches()) {
                 findings.accept(Finding.note(file, "no file of a log; it is left alone"));
+            } else if (name.endsWith(".tmp")) {
+                findings.accept(Finding.note(file, "a leftover of an interrupted write; it is not used"));
             } else if (name.endsWith(".cleaned") || name.endsWith(".swap")) {
                 findings.accept(Finding.note(
                         file, inUse ? "compaction is at work" : "compaction was interrupted, the next start goes on"));
@@ -165,7 +187,7 @@ public final class LogVerifier {
 
     private void checkStart(List<SegmentPath> segments, long start) {
         if (segments.isEmpty()) {
-            if (snapshot.offset() > start) {
+            if (snapshot.offset() > start && !state.continuesAt(start)) {
                 findings.accept(Finding.damage(
                         replica.segments(),
                         "there is no segment, though offsets below " + snapshot.offset() + " were durable"));
@@ -185,22 +207,28 @@ public final class LogVerifier {
     }
 
     /** Checks a segment; returns null when a running node has deleted it meanwhile. */
-    private @Nullable Reading read(SegmentPath segment, boolean last) throws IOException {
-        Reading reading = new Reading(segment, last);
+    private @Nullable Reading read(SegmentPath segment, @Nullable SegmentPath following) throws IOException {
+        Reading reading = new Reading(segment, following == null);
         try (SegmentWalk walk = new SegmentWalk(segment.file())) {
             if (index != null) {
                 index.segment(segment.baseOffset());
             }
             for (SegmentWalk.Step step = walk.next(reading.next); step != null; step = walk.next(reading.next)) {
+                if (isRestored(reading, step)) {
+                    break;
+                }
                 switch (step) {
                     case Batch batch -> check(reading, batch, batch.end() == walk.size());
                     case Unreadable unreadable -> lost(reading, unreadable);
                 }
             }
+            if (following != null && reading.next < following.baseOffset() && isRestorable(reading)) {
+                restore(reading, walk.position(), "the segment ends before the next one begins");
+            }
             bytes += walk.position();
             checkSize(reading, walk.size());
             if (index != null) {
-                index.segmentEnd(walk.position(), reading.next, reading.whole && reading.sure);
+                index.segmentEnd(walk.position(), reading.next, reading.whole && reading.sure && !reading.replaced);
             }
         } catch (NoSuchFileException e) {
             if (inUse) {
@@ -214,12 +242,47 @@ public final class LogVerifier {
         return reading;
     }
 
+    /** Returns whether a step is a fault from which on the journal replaces the segments, and notes it if so. */
+    private boolean isRestored(Reading reading, SegmentWalk.Step step) {
+        if (step instanceof Batch batch && batch.bytes().isEmpty() && isRestorable(reading)) {
+            restore(reading, batch.position(), SegmentWalk.wrongCrc(batch.header()));
+        } else if (step instanceof Unreadable unreadable && isRestorable(reading)) {
+            restore(reading, unreadable.position(), unreadable.fault());
+        }
+        return reading.replaced;
+    }
+
+    private boolean isRestorable(Reading reading) {
+        return !reading.replaced
+                && closedWith.isEmpty()
+                && reading.next >= durableOffset()
+                && state.continuesAt(reading.next);
+    }
+
+    private void restore(Reading reading, long position, String fault) {
+        reading.replaced = true;
+        findings.accept(new Finding(
+                Finding.Severity.NOTE,
+                reading.segment.file(),
+                position,
+                reading.next,
+                fault + "; a crash may leave that, and the next start restores the log from here on from the journal"));
+    }
+
+    /** The offset below which the segments are known to have been synced. */
+    private long durableOffset() {
+        return Math.max(snapshot.offset(), state.point().getEndOffset());
+    }
+
     private void lost(Reading reading, Unreadable unreadable) {
         reading.whole = reading.whole && !unreadable.toTheEnd();
         if (index != null) {
             index.unreadable();
         }
         boolean torn = unreadable.toTheEnd() && mayBeTorn(reading);
+        if (torn) {
+            tornAt = Math.min(tornAt, reading.next);
+        }
         findings.accept(new Finding(
                 torn ? Finding.Severity.NOTE : Finding.Severity.DAMAGE,
                 reading.segment.file(),
@@ -231,10 +294,9 @@ public final class LogVerifier {
                                 : ", " + unreadable.bytes() + " bytes are lost")));
     }
 
-    /** Whether the segment's next batch may be torn: after the last snapshot, and without a clean shutdown. */
+    /** Whether the segment's next batch may be torn: beyond what was synced, and without a clean shutdown. */
     private boolean mayBeTorn(Reading reading) {
-        long durable = snapshot.offset();
-        return reading.last && closedWith.isEmpty() && reading.next >= durable;
+        return reading.last && closedWith.isEmpty() && reading.next >= durableOffset();
     }
 
     private void check(Reading reading, Batch batch, boolean atEnd) throws IOException {
@@ -242,6 +304,9 @@ public final class LogVerifier {
         batches++;
         if (batch.bytes().isEmpty()) {
             boolean torn = atEnd && mayBeTorn(reading);
+            if (torn) {
+                tornAt = Math.min(tornAt, reading.next);
+            }
             findings.accept(new Finding(
                     torn ? Finding.Severity.NOTE : Finding.Severity.DAMAGE,
                     reading.segment.file(),
@@ -331,13 +396,13 @@ public final class LogVerifier {
                         replica.segments(),
                         "the segment of offset " + facts.baseOffset()
                                 + " is missing, though it was there when the log was closed")));
-        if (end < snapshot.offset()) {
+        if (end < durableOffset()) {
             findings.accept(new Finding(
                     Finding.Severity.DAMAGE,
                     replica.segments(),
                     -1,
                     end,
-                    "the log ends at offset " + end + " but offsets below " + snapshot.offset() + " were durable"));
+                    "the log ends at offset " + end + " but offsets below " + durableOffset() + " were durable"));
         }
     }
 

@@ -4,6 +4,7 @@ import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.ReadOnlyFileSystemException;
 import java.nio.file.StandardOpenOption;
@@ -18,6 +19,9 @@ enum ReadOnlyFiles implements SegmentFiles {
     public List<Path> list(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.sorted().toList();
+        } catch (NoSuchFileException e) {
+            // A power cut may take the directory of a log that was never synced.
+            return List.of();
         }
     }
 

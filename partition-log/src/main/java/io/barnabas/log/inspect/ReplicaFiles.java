@@ -58,19 +58,21 @@ public record ReplicaFiles(
             // Only a root has no parent, and this is a file.
             return List.of(ofSegments(Objects.requireNonNull(path.getParent()), Optional.of(path)));
         }
+        if (!Files.exists(path) && isReplicaDirectory(path)) {
+            throw new IOException("there is no directory " + given + ". A replica has none before its first write, and"
+                    + " after a power cut its records may be in the journal only: give the log directory instead");
+        }
         if (!Files.exists(path)) {
             throw new NoSuchFileException(given.toString());
         }
         if (!Files.isDirectory(path)) {
             throw new NotDirectoryException(given.toString());
         }
-        if (Files.isDirectory(path.resolve("partitions"))) {
-            return inDirectory(path.resolve("partitions"));
+        Optional<Path> logDirectory = logDirectoryAt(path);
+        if (logDirectory.isPresent()) {
+            return inDirectory(logDirectory.get().resolve("partitions"));
         }
-        if (path.endsWith("partitions")) {
-            return inDirectory(path);
-        }
-        if (Files.isDirectory(path.resolve("log"))) {
+        if (Files.isDirectory(path.resolve("log")) || isReplicaDirectory(path)) {
             return List.of(ofSegments(path.resolve("log"), Optional.empty()));
         }
         boolean holdsSegments = ReadOnlyFiles.INSTANCE.list(path).stream()
@@ -80,6 +82,27 @@ public record ReplicaFiles(
                     + " partition's directory or one of log.dirs");
         }
         return List.of(ofSegments(path, Optional.empty()));
+    }
+
+    /** Returns the log directory that a path names, by itself or by its {@code partitions/}. */
+    static Optional<Path> logDirectoryAt(Path given) {
+        Path path = given.toAbsolutePath().normalize();
+        if (Files.isDirectory(path.resolve("partitions"))) {
+            return Optional.of(path);
+        }
+        return path.endsWith("partitions") ? Optional.ofNullable(path.getParent()) : Optional.empty();
+    }
+
+    /** Returns where a log directory has a replica's files, whether or not they are there. */
+    static ReplicaFiles in(Path logDirectory, UUID partitionId) {
+        return ofSegments(logDirectory.resolve("partitions", partitionId.toString(), "log"), Optional.empty());
+    }
+
+    private static boolean isReplicaDirectory(Path path) {
+        Path parent = path.getParent();
+        return parent != null
+                && parent.endsWith("partitions")
+                && partitionId(path).isPresent();
     }
 
     private static List<ReplicaFiles> inDirectory(Path partitions) throws IOException {
@@ -94,7 +117,7 @@ public record ReplicaFiles(
 
     private static ReplicaFiles ofSegments(Path segments, Optional<Path> only) {
         Path parent = segments.getParent();
-        if (!segments.endsWith("log") || parent == null || !Files.exists(parent.resolve("partition.properties"))) {
+        if (!segments.endsWith("log") || parent == null || !(isReplicaDirectory(parent) || Files.exists(parent.resolve("partition.properties")))) {
             return new ReplicaFiles(segments, only, Optional.empty(), Optional.empty(), Optional.empty());
         }
         Optional<UUID> partitionId = partitionId(parent);
@@ -155,12 +178,16 @@ public record ReplicaFiles(
 
     /** Whether a node has the log directory open now. */
     boolean isInUse() throws IOException {
-        Optional<Path> lock = dataDirectory.map(directory -> directory.resolve(".lock"));
-        if (lock.isEmpty() || !Files.exists(lock.get())) {
+        return dataDirectory.isPresent() && isInUse(dataDirectory.get());
+    }
+
+    static boolean isInUse(Path logDirectory) throws IOException {
+        Path lock = logDirectory.resolve(".lock");
+        if (!Files.exists(lock)) {
             return false;
         }
         // A shared lock needs no write access, and is not granted while the node holds its own.
-        try (FileChannel channel = FileChannel.open(lock.get(), StandardOpenOption.READ)) {
+        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.READ)) {
             return channel.tryLock(0, Long.MAX_VALUE, true) == null;
         } catch (OverlappingFileLockException e) {
             return true;

@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
  *   replica-places    beside it: which replica lives in which directory
  *   partitions/       one directory for each partition replica
  *   replicas/         RocksDB: each replica's current epoch, leader epochs with their offsets, and members
+ *   journal/          the newest small batches of all replicas; after a crash the segments may lack them
  *   index/            RocksDB
  * </pre>
  */

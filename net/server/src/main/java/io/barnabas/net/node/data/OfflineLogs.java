@@ -1,24 +1,25 @@
 package io.barnabas.net.node.data;
 
 import io.barnabas.log.inspect.Finding;
+import io.barnabas.log.inspect.Inspection;
 import io.barnabas.log.inspect.LogDump;
 import io.barnabas.log.inspect.LogVerifier;
-import io.barnabas.log.inspect.ReplicaFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Reads and verifies the log files of partitions without a node, or beside a running one. Changes nothing. */
 public final class OfflineLogs {
 
-    private final List<ReplicaFiles> replicas;
+    private final Inspection inspection;
 
-    private OfflineLogs(List<ReplicaFiles> replicas) {
-        this.replicas = replicas;
+    private OfflineLogs(Inspection inspection) {
+        this.inspection = inspection;
     }
 
     /**
@@ -41,8 +42,10 @@ public final class OfflineLogs {
      * @param bytes bytes of segment files
      * @param damages findings of damage
      * @param indexesRead replicas whose index entries were compared with their segments
+     * @param journaledBatches further batches that only the journal has
+     * @param unchecked what was left out, and why; empty when nothing was
      */
-    public record Verdict(int replicas, int segments, long batches, long bytes, int damages, int indexesRead) {}
+    public record Verdict(int replicas, int segments, long batches, long bytes, int damages, int indexesRead, long journaledBatches, Optional<String> unchecked) {}
 
     /**
      * Opens the logs at a path: a segment file, a directory of segments, a partition's directory or one of {@code log.dirs}.
@@ -50,7 +53,7 @@ public final class OfflineLogs {
      * @throws IOException when the path is none of these; the message says what may be given
      */
     public static OfflineLogs at(Path path) throws IOException {
-        return new OfflineLogs(ReplicaFiles.at(path));
+        return new OfflineLogs(Inspection.at(path));
     }
 
     /**
@@ -62,35 +65,32 @@ public final class OfflineLogs {
      */
     public void dump(boolean deep, long from, long to, BiConsumer<String, Map<String, Object>> items)
             throws IOException {
-        for (ReplicaFiles replica : replicas) {
-            LogDump.dump(replica, new LogDump.Options(deep, from, to), items);
-        }
+        inspection.dump(new LogDump.Options(deep, from, to), items);
     }
 
     /** Verifies all logs, and passes each finding to {@code faults} at once. */
     public Verdict verify(Consumer<Fault> faults) throws IOException {
-        int segments = 0;
-        long batches = 0;
-        long bytes = 0;
-        int indexesRead = 0;
         int[] damages = {0};
-        for (ReplicaFiles replica : replicas) {
-            LogVerifier.Summary summary = LogVerifier.verify(replica, finding -> {
-                if (finding.severity() == Finding.Severity.DAMAGE) {
-                    damages[0]++;
-                }
-                faults.accept(new Fault(
-                        finding.severity().name().toLowerCase(Locale.ROOT),
-                        finding.file(),
-                        finding.position(),
-                        finding.offset(),
-                        finding.fault()));
-            });
-            segments += summary.segments();
-            batches += summary.batches();
-            bytes += summary.bytes();
-            indexesRead += summary.withIndex() ? 1 : 0;
-        }
-        return new Verdict(replicas.size(), segments, batches, bytes, damages[0], indexesRead);
+        Inspection.Outcome outcome = inspection.verify(finding -> {
+            if (finding.severity() == Finding.Severity.DAMAGE) {
+                damages[0]++;
+            }
+            faults.accept(new Fault(
+                    finding.severity().name().toLowerCase(Locale.ROOT),
+                    finding.file(),
+                    finding.position(),
+                    finding.offset(),
+                    finding.fault()));
+        });
+        List<LogVerifier.Summary> read = outcome.replicas();
+        return new Verdict(
+                read.size(),
+                read.stream().mapToInt(LogVerifier.Summary::segments).sum(),
+                read.stream().mapToLong(LogVerifier.Summary::batches).sum(),
+                read.stream().mapToLong(LogVerifier.Summary::bytes).sum(),
+                damages[0],
+                (int) read.stream().filter(LogVerifier.Summary::withIndex).count(),
+                read.stream().mapToLong(LogVerifier.Summary::journaledBatches).sum(),
+                outcome.unchecked());
     }
 }

@@ -1,0 +1,66 @@
+package io.barnabas.log.inspect;
+
+import io.barnabas.log.journal.JournaledWrite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/** Compares a log with its recovery point and its writes in the journal, as the next start will. */
+final class JournalCheck {
+
+    private JournalCheck() {}
+
+    /**
+     * The log after a replay of the journal.
+     *
+     * @param batches the number of batches that only the journal has
+     */
+    record Replayed(long endOffset, long batches) {}
+
+    /** @param segmentsEnd the offset at which the segments end once a start has cut what is torn */
+    static Replayed run(
+            ReplicaFiles replica, DurableState state, long startOffset, long segmentsEnd, Consumer<Finding> findings)
+            throws IOException {
+        Path root = replica.root().orElse(replica.segments());
+        if (!state.point().getLoss().isEmpty()) {
+            findings.accept(Finding.damage(
+                    root,
+                    "the replica may lack acknowledged records, and does not run until it is repaired: "
+                            + state.point().getLoss()));
+        }
+        if (!Files.isDirectory(root) && !state.mayLackDirectory()) {
+            findings.accept(Finding.damage(
+                    root, "the directory is missing, though replicas/ has the state of a replica that had one"));
+        }
+        long end = segmentsEnd;
+        long batches = 0;
+        for (JournaledWrite write : state.journaled()) {
+            if (write.to() <= Math.max(end, startOffset)) {
+                continue;
+            }
+            if (write.from() > end) {
+                findings.accept(new Finding(
+                        Finding.Severity.DAMAGE,
+                        replica.segments(),
+                        -1,
+                        end,
+                        "offsets " + end + " to " + (write.from() - 1)
+                                + " were durable, and are neither in the segments nor in the journal"));
+            }
+            batches += write.batchesFrom(end).size();
+            end = write.to();
+        }
+        if (batches > 0) {
+            findings.accept(new Finding(
+                    Finding.Severity.NOTE,
+                    replica.segments(),
+                    -1,
+                    segmentsEnd,
+                    (Files.isDirectory(replica.segments()) ? "" : "the directory is missing; ") + batches
+                            + " batches, up to offset " + (end - 1)
+                            + ", are only in the journal, from which the node restores them"));
+        }
+        return new Replayed(end, batches);
+    }
+}
