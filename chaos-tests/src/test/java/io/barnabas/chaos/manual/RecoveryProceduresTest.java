@@ -213,6 +213,27 @@ class RecoveryProceduresTest {
     }
 
     @Test
+    void allStoppedReplicasOfANodeAreRepairedByOneCommand() throws Exception {
+        Records orders = Records.create(machines, "orders", COUNT, 1, 2, 3);
+        operator.run("barnabas topic create wide --partitions 12 --replication-factor 3");
+        operator.repeat(STATUS);
+        machines.stop(2);
+        // Like the loss of a journal, this stops every replica of the log directory, and it needs no crash.
+        FileTree.delete(machines.data(2).resolve("replicas"));
+        startAll(2);
+
+        Procedure steps = Procedure.of(TROUBLESHOOTING, "A journal is damaged or lost");
+        Result status = operator.awaitFailure(steps.commands("Find the node"), "partition repair --all");
+        List<String> repair = steps.commands("Replace all its stopped replicas");
+        assertThat(repair).containsExactly(status.advice("partition repair"));
+        assertThat(operator.run(repair).text()).contains("Node 2 has copied 13 replicas");
+        steps.end();
+
+        assertThat(orders.isr()).containsExactly(1, 2, 3);
+        assertThat(orders.segmentText(2)).contains("record 0.", "record 19.");
+    }
+
+    @Test
     void whenAllReplicasAreDamagedTheOneWithTheMostRecordsContinues() throws Exception {
         Records orders = Records.create(machines, "orders", COUNT, 1, 2, 3);
         machines.stopAll();

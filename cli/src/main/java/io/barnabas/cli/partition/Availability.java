@@ -36,11 +36,15 @@ public final class Availability {
     /** Fails unless a partition has a leader to copy from: without one, a damaged replica may hold the last records. */
     void requireSourceForCopy(TopicPartition partition) {
         for (PartitionHealth offline : offline(partition::equals)) {
-            if (offline.cause().lacksMajority() || isUndecided(offline)) {
+            if (lacksSourceForCopy(offline)) {
                 throw new CommandFailedException(
                         "there is no leader to copy from, so nothing was changed. " + explain(offline));
             }
         }
+    }
+
+    static boolean lacksSourceForCopy(PartitionHealth offline) {
+        return offline.cause().lacksMajority() || isUndecided(offline);
     }
 
     private static boolean isUndecided(PartitionHealth partition) {

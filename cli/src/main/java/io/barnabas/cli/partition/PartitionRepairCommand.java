@@ -2,6 +2,7 @@ package io.barnabas.cli.partition;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.ReplicaConditions;
 import io.barnabas.net.client.ReplicaCondition;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -37,7 +39,7 @@ import picocli.CommandLine.Spec;
                     + " from. Waits until the new replica is in sync; ending the command does not end the copy."
         },
         mixinStandardHelpOptions = true,
-        footer = {"", "Example:", "  barnabas partition repair orders:0 --node 2"})
+        footer = {"", "Examples:", "  barnabas partition repair orders:0 --node 2", "  barnabas partition repair --all --node 2"})
 final class PartitionRepairCommand implements Runnable {
 
     /** How long the repair may show no progress; a node that is busy opens a replica within seconds. */
@@ -49,8 +51,13 @@ final class PartitionRepairCommand implements Runnable {
     @Mixin
     private ClusterClient cluster;
 
-    @Parameters(paramLabel = "TOPIC:P", converter = PartitionRef.OneConverter.class, description = "The partition.")
+    @Parameters(paramLabel = "TOPIC:P", arity = "0..1", converter = PartitionRef.OneConverter.class, description = "The partition.")
     private TopicPartition partition;
+
+    @Option(
+            names = "--all",
+            description = "Instead of one partition: all replicas that have stopped on the node, except those on a full disk.")
+    private boolean all;
 
     @Option(names = "--node", paramLabel = "N", required = true, description = "The node's id.")
     private int node;
@@ -60,15 +67,20 @@ final class PartitionRepairCommand implements Runnable {
 
     @Override
     public void run() {
+        if (all == (partition != null)) {
+            throw new ParameterException(spec.commandLine(), "give either a partition, as TOPIC:P, or --all");
+        }
         PrintWriter out = spec.commandLine().getOut();
         try (Admin admin = cluster.admin()) {
+            if (all) {
+                repairAll(admin, out);
+                return;
+            }
             Availability availability = new Availability(cluster, admin);
             requireReplica(admin);
-            if (cluster.get(admin.describeCluster().nodes()).stream().noneMatch(live -> live.id() == node)) {
-                throw new CommandFailedException("node " + node + " is not live; start it first");
-            }
+            requireLiveNode(admin);
             availability.requireSourceForCopy(partition);
-            String directory = directory(admin);
+            String directory = requireDirectory(partition, cluster.logDirs(admin, node), node);
             TopicPartitionReplica replica = new TopicPartitionReplica(partition.topic(), partition.partition(), node);
             if (isWell(admin, replica, directory)) {
                 requireOnline(availability.offline(partition::equals));
@@ -87,6 +99,23 @@ final class PartitionRepairCommand implements Runnable {
             out.flush();
             requireOnline(availability.awaitOnline(partition::equals, noWait ? Duration.ZERO : STALL_TIMEOUT));
         }
+    }
+
+    private void repairAll(Admin admin, PrintWriter out) {
+        List<String> failures = new NodeRepair(cluster, admin, requireLiveNode(admin), out).run(noWait, STALL_TIMEOUT);
+        out.flush();
+        if (!failures.isEmpty()) {
+            failures.forEach(failure -> spec.commandLine().getErr().println("barnabas: " + failure));
+            throw new CommandFailedException(Counts.of(failures.size(), "replica") + " on node " + node
+                    + " could not be repaired; 'barnabas status' says what to do");
+        }
+    }
+
+    private Node requireLiveNode(Admin admin) {
+        return cluster.get(admin.describeCluster().nodes()).stream()
+                .filter(live -> live.id() == node)
+                .findFirst()
+                .orElseThrow(() -> new CommandFailedException("node " + node + " is not live; start it first"));
     }
 
     private static void requireOnline(List<PartitionHealth> offline) {
@@ -191,8 +220,8 @@ final class PartitionRepairCommand implements Runnable {
         }
     }
 
-    private String directory(Admin admin) {
-        return directory(partition, cluster.logDirs(admin, node))
+    static String requireDirectory(TopicPartition partition, Map<String, LogDirDescription> directories, int node) {
+        return directory(partition, directories)
                 .orElseThrow(() -> new CommandFailedException("no log directory of node " + node
                         + " works; 'barnabas node log-dirs " + node + "' shows them"));
     }

@@ -77,7 +77,7 @@ final class PartitionFindings {
         };
     }
 
-    /** Returns a finding for each of the first replicas that have stopped. Those on a full disk belong to the disk's finding. */
+    /** Returns a finding for each node with many stopped replicas, and for each of the first others. Those on a full disk belong to the disk's finding. */
     static List<Finding> stoppedReplicas(Collection<PartitionHealth> partitions) {
         List<Stopped> stopped = partitions.stream()
                 .flatMap(partition -> partition.replicas().stream()
@@ -85,11 +85,21 @@ final class PartitionFindings {
                         .map(replica -> new Stopped(partition, replica)))
                 .toList();
         List<Finding> findings = new ArrayList<>();
+        List<Stopped> single = new ArrayList<>();
         stopped.stream()
+                .collect(Collectors.groupingBy(one -> one.replica().node(), TreeMap::new, Collectors.toList()))
+                .forEach((node, there) -> {
+                    if (there.size() > MOST_STOPPED_SHOWN) {
+                        findings.add(manyStopped(node, there));
+                    } else {
+                        single.addAll(there);
+                    }
+                });
+        single.stream()
                 .limit(MOST_STOPPED_SHOWN)
                 .forEach(one -> findings.add(stopped(one.partition(), one.replica())));
-        if (stopped.size() > MOST_STOPPED_SHOWN) {
-            List<Stopped> rest = stopped.subList(MOST_STOPPED_SHOWN, stopped.size());
+        if (single.size() > MOST_STOPPED_SHOWN) {
+            List<Stopped> rest = single.subList(MOST_STOPPED_SHOWN, single.size());
             findings.add(new Finding(
                     Severity.DEGRADED,
                     Kind.REPLICA_STOPPED,
@@ -106,17 +116,35 @@ final class PartitionFindings {
     }
 
     /** A repair deletes the replica's files, so it is advised only while a leader with a majority has all committed records. */
-    private static Finding stopped(PartitionHealth partition, ReplicaHealth replica) {
-        boolean canRepair = partition.leader() >= 0
+    private static boolean canRepair(PartitionHealth partition) {
+        return partition.leader() >= 0
                 && !partition.cause().lacksMajority()
                 && partition.cause() != Cause.NO_ANSWER
                 && partition.cause() != Cause.NO_LEADER;
+    }
+
+    private static Finding manyStopped(int node, List<Stopped> stopped) {
+        List<String> names = stopped.stream().map(one -> one.partition().name()).toList();
+        String failure = stopped.getFirst().replica().failure();
+        return new Finding(
+                Severity.DEGRADED,
+                Kind.REPLICA_STOPPED,
+                names.size() + " replicas have stopped on node " + node + " (" + Wording.some(names) + ")"
+                        + (failure == null ? "" : "; the first: " + failure) + ".",
+                stopped.stream().anyMatch(one -> canRepair(one.partition()))
+                        ? "'barnabas partition repair --all --node " + node + "' fetches them from the other nodes"
+                        : "",
+                List.of(node),
+                names);
+    }
+
+    private static Finding stopped(PartitionHealth partition, ReplicaHealth replica) {
         return new Finding(
                 Severity.DEGRADED,
                 Kind.REPLICA_STOPPED,
                 partition.name() + " has stopped on node " + replica.node()
                         + (replica.failure() == null ? "" : ": " + replica.failure()) + ".",
-                canRepair
+                canRepair(partition)
                         ? "'barnabas partition repair " + partition.name() + " --node " + replica.node()
                                 + "' fetches it from the other nodes"
                         : "",

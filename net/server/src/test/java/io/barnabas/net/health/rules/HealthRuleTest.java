@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.net.client.TaggedFields;
 import io.barnabas.net.health.VerdictJson;
 import io.barnabas.net.health.rules.Finding.Kind;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,19 @@ class HealthRuleTest {
 
         scene.down(1);
         assertThat(scene.text()).contains("Start node 1").doesNotContain("recover");
+    }
+
+    @Test
+    void manyStoppedReplicasOfANodeAreOneFindingWithOneCommand() {
+        List<Scene.Topic> topics = IntStream.range(0, 100)
+                .mapToObj(i -> scene.topic("t" + i, 3, 1, 2).stopped(2, "the journal was damaged"))
+                .toList();
+        assertThat(scene.text())
+                .contains("100 replicas have stopped on node 2", "'barnabas partition repair --all --node 2'")
+                .containsOnlyOnce("the journal was damaged");
+
+        topics.forEach(topic -> topic.stopped(1, "the journal was damaged"));
+        assertThat(scene.text()).contains("partition recover --all").doesNotContain("partition repair");
     }
 
     @Test
