@@ -72,7 +72,9 @@ class CrashedNodeInspectionTest {
         hosts.start(NODE);
         partition = hosts.create("t", LogConfig.DEFAULT.with(new LogConfig.Segments(500, 3_600_000, 300)));
         for (int i = 0; i < BATCHES; i++) {
-            assertThat(hosts.leader(partition).append(Batches.of("v" + i), Acks.MAJORITY).get())
+            assertThat(hosts.leader(partition)
+                            .append(Batches.of("v" + i), Acks.MAJORITY)
+                            .get())
                     .isInstanceOf(AppendOutcome.Appended.class);
         }
         data = hosts.directory(NODE);
@@ -188,7 +190,9 @@ class CrashedNodeInspectionTest {
 
     private List<Path> segments() throws IOException {
         try (Stream<Path> files = Files.list(root.resolve("log"))) {
-            return files.filter(file -> file.toString().endsWith(".log")).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(".log"))
+                    .sorted()
+                    .toList();
         }
     }
 

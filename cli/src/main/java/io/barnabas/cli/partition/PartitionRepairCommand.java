@@ -39,7 +39,12 @@ import picocli.CommandLine.Spec;
                     + " from. Waits until the new replica is in sync; ending the command does not end the copy."
         },
         mixinStandardHelpOptions = true,
-        footer = {"", "Examples:", "  barnabas partition repair orders:0 --node 2", "  barnabas partition repair --all --node 2"})
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas partition repair orders:0 --node 2",
+            "  barnabas partition repair --all --node 2"
+        })
 final class PartitionRepairCommand implements Runnable {
 
     /** How long the repair may show no progress; a node that is busy opens a replica within seconds. */
@@ -51,12 +56,17 @@ final class PartitionRepairCommand implements Runnable {
     @Mixin
     private ClusterClient cluster;
 
-    @Parameters(paramLabel = "TOPIC:P", arity = "0..1", converter = PartitionRef.OneConverter.class, description = "The partition.")
+    @Parameters(
+            paramLabel = "TOPIC:P",
+            arity = "0..1",
+            converter = PartitionRef.OneConverter.class,
+            description = "The partition.")
     private TopicPartition partition;
 
     @Option(
             names = "--all",
-            description = "Instead of one partition: all replicas that have stopped on the node, except those on a full disk.")
+            description =
+                    "Instead of one partition: all replicas that have stopped on the node, except those on a full disk.")
     private boolean all;
 
     @Option(names = "--node", paramLabel = "N", required = true, description = "The node's id.")

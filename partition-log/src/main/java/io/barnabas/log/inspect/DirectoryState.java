@@ -48,14 +48,17 @@ final class DirectoryState implements Closeable {
         if (!Files.isDirectory(states)) {
             unread = Optional.of(states + " is missing");
             if (Files.isDirectory(StoredReplicas.journalIn(directory))) {
-                damage.add(Finding.damage(states, "the directory is missing; no replica here runs until it is repaired"));
+                damage.add(
+                        Finding.damage(states, "the directory is missing; no replica here runs until it is repaired"));
             }
             return;
         }
         try {
             StoredReplicas stored = StoredReplicas.read(directory);
             if (stored.journalMark().isPresent()) {
-                readJournal(StoredReplicas.journalIn(directory), stored.journalMark().get());
+                readJournal(
+                        StoredReplicas.journalIn(directory),
+                        stored.journalMark().get());
             }
             stored.replicas().forEach((id, replica) -> add(states, id, replica));
         } catch (IOException e) {
@@ -68,10 +71,13 @@ final class DirectoryState implements Closeable {
         try {
             scan = JournalScan.read(ReadOnlyFiles.INSTANCE, journal, JournalMark.decode(mark));
             scan.damage()
-                    .ifPresent(reason -> damage.add(Finding.damage(
-                            journal,
-                            "the journal is damaged: " + reason + ". Any replica of this log directory may lack"
-                                    + " acknowledged records; the next start stops all of them until they are repaired")));
+                    .ifPresent(
+                            reason -> damage.add(
+                                    Finding.damage(
+                                            journal,
+                                            "the journal is damaged: " + reason
+                                                    + ". Any replica of this log directory may lack"
+                                                    + " acknowledged records; the next start stops all of them until they are repaired")));
         } catch (IOException e) {
             damage.add(Finding.damage(journal, DiskFault.reasonOf(e)));
         }
@@ -80,10 +86,12 @@ final class DirectoryState implements Closeable {
     private void add(Path states, UUID id, StoredReplicas.Replica replica) {
         try {
             DurableLog point = DurableLog.parseFrom(replica.recoveryPoint().orElse(new byte[0]));
-            LogIdentity log =
-                    new LogIdentity(id, StoredReplica.parseFrom(replica.state()).getIncarnation(), point.getTruncations());
+            LogIdentity log = new LogIdentity(
+                    id, StoredReplica.parseFrom(replica.state()).getIncarnation(), point.getTruncations());
             if (!replica.isLeftOver()) {
-                logs.put(id, new DurableState(point, scan == null ? List.of() : scan.writesOf(log), replica.isUnwritten()));
+                logs.put(
+                        id,
+                        new DurableState(point, scan == null ? List.of() : scan.writesOf(log), replica.isUnwritten()));
             }
         } catch (InvalidProtocolBufferException e) {
             damage.add(Finding.damage(states, "the state of replica " + id + " cannot be read: " + e.getMessage()));

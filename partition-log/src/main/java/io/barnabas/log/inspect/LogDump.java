@@ -69,7 +69,11 @@ public final class LogDump {
         }
     }
 
-    private LogDump(ReplicaFiles replica, DurableState state, Options options, BiConsumer<String, Map<String, @Nullable Object>> items) {
+    private LogDump(
+            ReplicaFiles replica,
+            DurableState state,
+            Options options,
+            BiConsumer<String, Map<String, @Nullable Object>> items) {
         this.state = state;
         this.replica = replica;
         this.options = options;
@@ -83,7 +87,11 @@ public final class LogDump {
         dump(replica, DurableState.UNKNOWN, options, items);
     }
 
-    static void dump(ReplicaFiles replica, DurableState state, Options options, BiConsumer<String, Map<String, @Nullable Object>> items)
+    static void dump(
+            ReplicaFiles replica,
+            DurableState state,
+            Options options,
+            BiConsumer<String, Map<String, @Nullable Object>> items)
             throws IOException {
         new LogDump(replica, state, options, items).run();
     }
@@ -111,8 +119,11 @@ public final class LogDump {
         if (writes.isEmpty()) {
             return;
         }
-        Map<String, @Nullable Object> fields =
-                ordered("offset", writes.getFirst().from(), "last_offset", writes.getLast().to() - 1);
+        Map<String, @Nullable Object> fields = ordered(
+                "offset",
+                writes.getFirst().from(),
+                "last_offset",
+                writes.getLast().to() - 1);
         if (replica.only().isPresent()) {
             fields.put("left_out", "give the partition's directory to see the batches that only the journal has");
             items.accept("journal", fields);
@@ -125,7 +136,8 @@ public final class LogDump {
                 if (options.holds(header)
                         && header.nextOffset() > state.point().getStartOffset()
                         && !inSegments.contains(header.baseOffset())) {
-                    batch(new Batch(header, IN_JOURNAL, Optional.of(batch.bytes().getFirst())));
+                    batch(new Batch(
+                            header, IN_JOURNAL, Optional.of(batch.bytes().getFirst())));
                 }
             }
         }

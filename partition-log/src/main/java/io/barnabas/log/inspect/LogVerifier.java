@@ -50,6 +50,7 @@ public final class LogVerifier {
         final boolean last;
         /** Whether the journal has the log from {@link #next} on, in place of what the segments have. */
         boolean replaced;
+
         long next;
         boolean begun;
         boolean misnamed;
@@ -123,7 +124,8 @@ public final class LogVerifier {
                 }
             }
             if (replica.only().isEmpty()) {
-                JournalCheck.Replayed replayed = JournalCheck.run(replica, state, start, Math.min(end, tornAt), findings);
+                JournalCheck.Replayed replayed =
+                        JournalCheck.run(replica, state, start, Math.min(end, tornAt), findings);
                 journaledBatches = replayed.batches();
                 if (whole) {
                     checkEnd(replayed.endOffset());

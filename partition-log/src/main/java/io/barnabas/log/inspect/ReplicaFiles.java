@@ -117,7 +117,9 @@ public record ReplicaFiles(
 
     private static ReplicaFiles ofSegments(Path segments, Optional<Path> only) {
         Path parent = segments.getParent();
-        if (!segments.endsWith("log") || parent == null || !(isReplicaDirectory(parent) || Files.exists(parent.resolve("partition.properties")))) {
+        if (!segments.endsWith("log")
+                || parent == null
+                || !(isReplicaDirectory(parent) || Files.exists(parent.resolve("partition.properties")))) {
             return new ReplicaFiles(segments, only, Optional.empty(), Optional.empty(), Optional.empty());
         }
         Optional<UUID> partitionId = partitionId(parent);

@@ -1,7 +1,5 @@
 package io.barnabas.log.replication.rules;
 
-import java.util.concurrent.TimeUnit;
-
 /**
  * The time by which replicas wait for votes and leaders. It nearly stops while thousands of elections are under way, since each
  * then takes as long as all of them. By the real time, every candidate would start again before its votes arrive, which adds to
@@ -11,12 +9,12 @@ import java.util.concurrent.TimeUnit;
 public final class ElectionClock {
 
     /** The backlog grows by this with each step of an election, and shrinks with the real time. */
-    private static final long STEP_NS = TimeUnit.MICROSECONDS.toNanos(500);
+    private static final long STEP_NS = 500_000;
 
     /** The clock is slow while the backlog is above this. */
-    private static final long FREE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long FREE_NS = 250_000_000;
 
-    private static final long MOST_BACKLOG_NS = TimeUnit.MILLISECONDS.toNanos(750);
+    private static final long MOST_BACKLOG_NS = 750_000_000;
 
     /** The clock never stops entirely, so that the elections of other nodes cannot hold up those of this one for ever. */
     private static final int SLOWDOWN = 100;

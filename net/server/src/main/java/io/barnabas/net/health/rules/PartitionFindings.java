@@ -95,9 +95,7 @@ final class PartitionFindings {
                         single.addAll(there);
                     }
                 });
-        single.stream()
-                .limit(MOST_STOPPED_SHOWN)
-                .forEach(one -> findings.add(stopped(one.partition(), one.replica())));
+        single.stream().limit(MOST_STOPPED_SHOWN).forEach(one -> findings.add(stopped(one.partition(), one.replica())));
         if (single.size() > MOST_STOPPED_SHOWN) {
             List<Stopped> rest = single.subList(MOST_STOPPED_SHOWN, single.size());
             findings.add(new Finding(

@@ -45,7 +45,15 @@ public final class OfflineLogs {
      * @param journaledBatches further batches that only the journal has
      * @param unchecked what was left out, and why; empty when nothing was
      */
-    public record Verdict(int replicas, int segments, long batches, long bytes, int damages, int indexesRead, long journaledBatches, Optional<String> unchecked) {}
+    public record Verdict(
+            int replicas,
+            int segments,
+            long batches,
+            long bytes,
+            int damages,
+            int indexesRead,
+            long journaledBatches,
+            Optional<String> unchecked) {}
 
     /**
      * Opens the logs at a path: a segment file, a directory of segments, a partition's directory or one of {@code log.dirs}.
