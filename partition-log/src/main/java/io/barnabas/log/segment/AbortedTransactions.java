@@ -105,14 +105,24 @@ public final class AbortedTransactions implements Closeable {
         }
     }
 
-    /** Removes the transactions whose markers are at an offset or above. */
+    /**
+     * Removes the transactions whose markers are at an offset or above. A power cut may have left zeros in place of any of them
+     * that were not synced, so they are read one by one; no marker is at offset 0.
+     */
     public void cut(long endOffset) throws IOException {
-        if (newestMarker >= endOffset) {
+        int kept = count;
+        while (kept > 0 && !isBetween(markerOf(kept - 1), 0, endOffset)) {
+            kept--;
+        }
+        if (kept < count) {
             forceAdded();
-            int kept = firstFrom(endOffset);
             opened().truncate((long) kept * ENTRY);
             resize(kept);
         }
+    }
+
+    private static boolean isBetween(long offset, long above, long below) {
+        return offset > above && offset < below;
     }
 
     /** Removes the transactions whose markers are below the log start offset, once they are many. */

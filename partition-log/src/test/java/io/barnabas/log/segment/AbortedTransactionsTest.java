@@ -7,6 +7,7 @@ import io.barnabas.log.rules.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -35,6 +36,22 @@ class AbortedTransactionsTest {
             assertThat(aborted.within(51, 100)).isEmpty();
             assertThat(aborted.reachesTo(50)).isTrue();
             assertThat(aborted.reachesTo(51)).isFalse();
+        }
+    }
+
+    /** A power cut may leave a file's new size without the bytes that were appended. */
+    @Test
+    void zerosInPlaceOfUnsyncedEntriesAreCut() throws IOException {
+        AbortedTransaction synced = new AbortedTransaction(1, 10, 20);
+        AbortedTransaction restored = new AbortedTransaction(2, 30, 40);
+        try (AbortedTransactions aborted = AbortedTransactions.open(SegmentFiles.direct(), directory)) {
+            aborted.add(synced, 21);
+        }
+        Files.write(directory.resolve("aborted-transactions"), new byte[32], StandardOpenOption.APPEND);
+        try (AbortedTransactions aborted = AbortedTransactions.open(SegmentFiles.direct(), directory)) {
+            aborted.cut(25);
+            aborted.add(restored, 41);
+            assertThat(aborted.within(10, 50)).containsExactly(synced, restored);
         }
     }
 
