@@ -177,8 +177,9 @@ final class ReplicaLog implements Closeable {
                 throw new LostDataException("its segments end at offset " + segments.logEndOffset()
                         + " but offsets below " + snapshot.offset() + " were durable");
             }
-            if (segments.logEndOffset() > Math.max(segments.logStartOffset(), known.endOffset())) {
-                // A killed process may have left records in the page cache only.
+            if (segments.logEndOffset() > Math.max(segments.logStartOffset(), known.endOffset())
+                    || known.truncations() > 0) {
+                // A killed process may have left records, or their truncation, in the page cache only.
                 segments.flush();
             }
             AbortedTransactions aborted = AbortedTransactions.open(files, directory);

@@ -39,6 +39,17 @@ class JournalPowerLossTest {
     }
 
     @Test
+    void aTruncationThatAKillHasInterruptedIsNotUndoneByAPowerCut() throws Exception {
+        for (int seed = 0; seed < 20; seed++) {
+            int step = 0;
+            while (new JournalSimulation(seed, Sabotage.NONE).killDuringTruncation(step)) {
+                step++;
+            }
+            assertThat(step).isPositive();
+        }
+    }
+
+    @Test
     void aFullJournalIsBypassedAndLosesNothing() throws Exception {
         assertThat(series(1, Sabotage.NONE).metrics.bypassedFullJournal.sum()).isPositive();
     }

@@ -178,6 +178,43 @@ final class JournalSimulation {
         }
     }
 
+    /**
+     * Kills the process at a step of a truncation, starts it again, and then cuts the power. A replica that finds its log short
+     * enough does not truncate it again, so what the start has found must be what the power cut leaves.
+     *
+     * @return whether the truncation reached that step
+     */
+    boolean killDuringTruncation(long step) throws IOException {
+        Log log = logs.getFirst();
+        log.append(10);
+        long kept = log.log.endOffset();
+        log.append(SMALL);
+        runAll();
+        log.log.sync();
+        disk.cutPowerAtStep(step);
+        log.truncateTo(kept);
+        runAll();
+        boolean wasKilled = disk.isLost();
+        disk.cutPower();
+        use(disk.afterProcessCrash());
+        // Without entries in the journal, no replay syncs the log.
+        log.open(ReplicaLog.Replay.NOTHING);
+        log.check();
+        disk.cutPower();
+        use(disk.afterPowerLoss(random));
+        long found = log.log.endOffset();
+        log.open(ReplicaLog.Replay.NOTHING);
+        assertThat(log.log.endOffset()).as("the end after the power cut").isEqualTo(found);
+        return wasKilled;
+    }
+
+    private void runAll() {
+        while (!rounds.isEmpty() || !syncs.isEmpty()) {
+            runOne(rounds);
+            runOne(syncs);
+        }
+    }
+
     private void recover() throws IOException {
         ReplicaLog.Replay replay = ReplicaLog.Replay.NOTHING;
         if (stored.get(MARK) != null) {
@@ -259,8 +296,7 @@ final class JournalSimulation {
             } else if (choice < 78) {
                 append(choice < 8 ? SMALL : random.nextInt(150));
             } else if (choice < 88) {
-                long end = boundary();
-                truncate(log.cut(end), end, () -> batches.tailMap(end).clear());
+                truncateTo(boundary());
             } else if (choice < 94) {
                 start = Math.max(start, Math.min(boundary(), durableEnd));
                 log.trim(start);
@@ -271,6 +307,10 @@ final class JournalSimulation {
             } else {
                 replace();
             }
+        }
+
+        private void truncateTo(long end) {
+            truncate(log.cut(end), end, () -> batches.tailMap(end).clear());
         }
 
         private long boundary() {
