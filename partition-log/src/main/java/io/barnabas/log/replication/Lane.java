@@ -112,15 +112,16 @@ final class Lane implements Executor {
         }
         atEnd.clear();
         // Followers come first: their way to the disk is the longer one.
-        outbox.flush();
-        disks.forEach(DiskWriter::wake);
+        run(outbox::flush);
+        disks.forEach(disk -> run(disk::wake));
         disks.clear();
     }
 
+    /** Lets nothing escape: a round that ended early would be the lane's last, while the node's heartbeats go on. */
     private static void run(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error("a task of a lane failed", e);
         }
     }

@@ -97,7 +97,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     void guard(Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             fail("reached an invalid state: " + e, e);
         }
     }

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ class LaneTest {
     private boolean isReady = true;
     private boolean isEnded;
     private boolean mayShareFrames = true;
+    private boolean hasMemory = true;
     private int flushes;
 
     private final ReplicaNetwork.Loop loop = new ReplicaNetwork.Loop() {
@@ -60,6 +62,9 @@ class LaneTest {
         @Override
         public void flush() {
             flushes++;
+            if (!hasMemory) {
+                throw new OutOfMemoryError("expected by the test");
+            }
         }
 
         @Override
@@ -154,6 +159,21 @@ class LaneTest {
         assertThat(ran).hasSize(1_500);
     }
 
+    /** The JVM does not exit when it is direct memory that has run out, and the node goes on sending heartbeats. */
+    @Test
+    void aLaneGoesOnAfterAnError() {
+        hasMemory = false;
+        lane.execute(() -> outbox.tell(2, number(1)));
+        runLoop();
+        lane.execute(() -> {
+            throw new StackOverflowError("expected by the test");
+        });
+        runLoop();
+        lane.execute(() -> ran.add(1));
+        runLoop();
+        assertThat(ran).containsExactly(1);
+    }
+
     @Test
     void blockedStreamsGoOnInTurnWhileTheNodeTakesRecords() {
         isReady = false;
@@ -194,7 +214,8 @@ class LaneTest {
 
     private void runLoop() {
         while (!tasks.isEmpty()) {
-            tasks.remove().run();
+            // As an event loop, which logs what a task throws and goes on.
+            new FutureTask<>(tasks.remove(), null).run();
         }
     }
 

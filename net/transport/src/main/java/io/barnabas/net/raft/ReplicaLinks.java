@@ -213,11 +213,18 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
         }
 
         private void write(PeerLink link, List<ByteBuffer> frame) {
-            if (link.isOpen()) {
+            if (!link.isOpen()) {
+                return;
+            }
+            try {
                 link.write(Frames.replicas(link.alloc(), frame));
-                if (!written.contains(link)) {
-                    written.add(link);
-                }
+            } catch (OutOfMemoryError e) {
+                // Replicas repeat their messages only on a new connection.
+                LOG.warn("a connection to another node is opened anew, since a frame was not sent: {}", e.toString());
+                loop.execute(link::reopen);
+            }
+            if (!written.contains(link)) {
+                written.add(link);
             }
         }
 
