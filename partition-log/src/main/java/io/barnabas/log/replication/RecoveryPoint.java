@@ -47,11 +47,28 @@ final class RecoveryPoint {
      */
     static RecoveryPoint read(Optional<byte[]> stored, Function<byte[], CompletableFuture<Void>> store)
             throws IOException {
+        return new RecoveryPoint(parse(stored.orElse(NOTHING)), store);
+    }
+
+    private static DurableLog parse(byte[] stored) throws IOException {
         try {
-            return new RecoveryPoint(DurableLog.parseFrom(stored.orElse(NOTHING)), store);
+            return DurableLog.parseFrom(stored);
         } catch (InvalidProtocolBufferException e) {
             throw new IOException("its recovery point cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * Returns a stored recovery point without what it says of the log's files. The number of truncations stays, since it selects
+     * the entries of the journal that are replayed, and so does a recorded loss.
+     */
+    static byte[] withoutFiles(byte[] stored) throws IOException {
+        return parse(stored).toBuilder()
+                .clearStartOffset()
+                .clearEndOffset()
+                .clearHasAborted()
+                .build()
+                .toByteArray();
     }
 
     /** The log start offset as last written; the log may have been trimmed further. */

@@ -136,8 +136,9 @@ final class ReplicaOpener {
         if (config.features().recoveryPoints() || stored.isEmpty() || !Files.isDirectory(log)) {
             return stored;
         }
-        directories.storeRecoveryPoint(id, RecoveryPoint.NOTHING).join();
-        return Optional.of(RecoveryPoint.NOTHING);
+        byte[] rest = RecoveryPoint.withoutFiles(stored.get());
+        directories.storeRecoveryPoint(id, rest).join();
+        return Optional.of(rest);
     }
 
     private void run(LocalReplica replica, ReplicaDriver driver) {
