@@ -201,6 +201,79 @@ class JournalTest {
         assertThat(failure(partition).orElseThrow()).contains("could not be synced");
     }
 
+    @Test
+    void aCheckpointThatCannotOpenAFileIsRepeatedAndStopsNoReplica() throws Exception {
+        hosts.stop(NODE);
+        hosts.journal(new JournalConfig(1 << 20, 1 << 20, 64 << 10, 50));
+        hosts.start(NODE);
+        UUID fresh = hosts.create("fresh", LogConfig.DEFAULT);
+        // The first sync of a log opens its directories; an append does not.
+        disk.onlyAt(logOf(fresh).getParent());
+        disk.haveDescriptors(false);
+        assertThat(append(fresh, "x")).isInstanceOf(AppendOutcome.Appended.class);
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> disk.refusedOpens() > 1 || failure(fresh).isPresent());
+        assertThat(failure(fresh)).isEmpty();
+
+        disk.haveDescriptors(true);
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> hosts.host(NODE).metrics().checkpoint.snapshot().count() > 0);
+        assertThat(append(fresh, "y")).isEqualTo(new AppendOutcome.Appended(1, 0));
+    }
+
+    @Test
+    void aStopThatCannotOpenAFileKeepsTheJournal() throws Exception {
+        disk.only(logOf(partition));
+        disk.haveDescriptors(false);
+        hosts.stop(NODE);
+        disk.haveDescriptors(true);
+        TestFolders.delete(logOf(partition));
+        hosts.start(NODE);
+        assertThat(failure(partition)).isEmpty();
+        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    /** A metadata directory that was formatted anew has the oldest feature level until the node has joined its cluster. */
+    @Test
+    void aDamagedJournalIsNoticedAtTheOldestFeatureLevel() throws Exception {
+        losePower();
+        Files.createDirectory(logOf(partition));
+        TestFolders.delete(journal());
+        hosts.haveRecoveryPoints(false);
+        hosts.start(NODE);
+        assertThat(failure(partition).orElseThrow()).contains("journal");
+    }
+
+    @Test
+    void truncatedRecordsAreNotReplayedAtTheOldestFeatureLevel() throws Exception {
+        try (LocalHosts three = new LocalHosts(directory.resolve("three"), 3, FlushMode.SYNC)) {
+            three.journal(NO_CHECKPOINTS);
+            three.stop(NODE);
+            three.start(NODE);
+            UUID id = three.create("t", LogConfig.DEFAULT);
+            three.leader(id);
+            PartitionReplica deposed = three.host(NODE).replica(id).orElseThrow();
+            three.network().cutOff(NODE);
+            deposed.append(Batches.of("truncated"), Acks.LEADER);
+            await().atMost(Duration.ofMinutes(3))
+                    .until(() -> !deposed.leadership().local());
+            assertThat(three.leader(id)
+                            .append(Batches.of("kept"), Acks.MAJORITY)
+                            .get())
+                    .isEqualTo(new AppendOutcome.Appended(0, 0));
+            three.network().join(NODE);
+            await().atMost(Duration.ofMinutes(3)).until(() -> three.leader(id).followerEndOffset(NODE) == 1);
+
+            Path log = losePower(three, id);
+            Files.createDirectory(log);
+            three.haveRecoveryPoints(false);
+            PartitionReplica restarted = three.start(NODE).replica(id).orElseThrow();
+            await().atMost(Duration.ofMinutes(3))
+                    .until(() -> restarted.offsets().highWatermark() == 1);
+            assertThat(Batches.readAll(restarted)).containsExactly("0=kept");
+        }
+    }
+
     private AppendOutcome append(UUID to, String value) throws Exception {
         return hosts.leader(to).append(Batches.of(value), Acks.MAJORITY).get();
     }
@@ -214,20 +287,28 @@ class JournalTest {
     }
 
     private Path logOf(UUID of) {
-        return hosts.directory(NODE)
-                .resolve("partitions")
-                .resolve(of.toString())
-                .resolve("log");
+        return logOf(hosts, of);
+    }
+
+    private static Path logOf(LocalHosts on, UUID of) {
+        return on.directory(NODE).resolve("partitions").resolve(of.toString()).resolve("log");
     }
 
     /** Leaves the node's files as they are now, but for the first partition's log, of which nothing was synced. */
     private void losePower() throws IOException {
+        losePower(hosts, partition);
+    }
+
+    /** Returns the directory of the log that is lost. */
+    private Path losePower(LocalHosts of, UUID unsynced) throws IOException {
         Path image = directory.resolve("image");
-        TestFolders.copy(hosts.directory(NODE), image);
-        hosts.stop(NODE);
-        TestFolders.delete(hosts.directory(NODE));
-        Files.move(image, hosts.directory(NODE));
-        TestFolders.delete(logOf(partition));
+        TestFolders.copy(of.directory(NODE), image);
+        of.stop(NODE);
+        TestFolders.delete(of.directory(NODE));
+        Files.move(image, of.directory(NODE));
+        Path log = logOf(of, unsynced);
+        TestFolders.delete(log);
+        return log;
     }
 
     private void damageRound(int round) throws IOException {

@@ -3,6 +3,7 @@ package io.barnabas.log.replication;
 import io.barnabas.log.journal.LogIdentity;
 import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.segment.AbortedTransactions;
+import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.Pending;
 import io.barnabas.log.segment.SegmentLog;
 import java.io.IOException;
@@ -236,6 +237,7 @@ final class LogFiles {
      * records are lost, and the replica never runs on these files again.
      *
      * @param failure why the log has failed; after a failed sync, another one would prove nothing
+     * @throws IOException when the log still needs the journal
      */
     void leaveJournal(@Nullable IOException failure) throws IOException {
         if (journaledEnd == NONE) {
@@ -248,6 +250,9 @@ final class LogFiles {
                 recoveryPoint.reached(segments.newestBase(), startOffset.offset(), sync());
                 recoveryPoint.keepUp();
             } catch (IOException e) {
+                if (DiskFault.isHarmless(e)) {
+                    throw e;
+                }
                 loss = e;
             }
         }

@@ -5,6 +5,7 @@ import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.journal.DiskLog;
 import io.barnabas.log.journal.DiskWriter;
 import io.barnabas.log.journal.Round;
+import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.SegmentLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -189,34 +190,50 @@ final class LogWriter implements DiskLog {
 
     /** Syncs what is in the page cache; appends go on meanwhile. */
     void sync() {
+        try {
+            syncBesideAppends();
+        } catch (IOException | RuntimeException e) {
+            failUnlessClosed(e);
+        }
+    }
+
+    private void syncBesideAppends() throws IOException {
         if (!isUsable()) {
             return;
         }
-        try {
-            int before = files.truncations();
-            long end = files.sync();
-            whileUsable(() -> {
-                if (files.truncations() == before) {
-                    files.synced(end);
-                }
-                return true;
-            });
-        } catch (IOException | RuntimeException e) {
-            changing.lock();
-            try {
-                // A log that was closed meanwhile has been synced by that.
-                if (!closed) {
-                    fail(e);
-                }
-            } finally {
-                changing.unlock();
+        int before = files.truncations();
+        long end = files.sync();
+        whileUsable(() -> {
+            if (files.truncations() == before) {
+                files.synced(end);
             }
+            return true;
+        });
+    }
+
+    private void failUnlessClosed(Exception cause) {
+        changing.lock();
+        try {
+            // A log that was closed meanwhile has been synced by that.
+            if (!closed) {
+                fail(cause);
+            }
+        } finally {
+            changing.unlock();
         }
     }
 
     @Override
     public void checkpoint() throws IOException {
-        sync();
+        try {
+            syncBesideAppends();
+        } catch (IOException | RuntimeException e) {
+            if (DiskFault.isHarmless(e)) {
+                // The journal keeps the entries, and the checkpoint is repeated.
+                throw e;
+            }
+            failUnlessClosed(e);
+        }
         changing.lock();
         try {
             if (isUsable()) {

@@ -24,6 +24,11 @@ public final class DiskFault extends IOException {
         return loss;
     }
 
+    /** Whether a failure has lost nothing, so that a sync may be repeated: a file could not be opened, for example. */
+    public static boolean isHarmless(Throwable e) {
+        return e instanceof DiskFault fault && !fault.loss;
+    }
+
     /** Returns a readable reason for a failure: the message of a file's exception is often a path and nothing else. */
     public static String reasonOf(Throwable e) {
         return switch (e) {
@@ -39,6 +44,11 @@ public final class DiskFault extends IOException {
     /** Returns {@code e} with the name of the file. */
     static IOException of(Path file, IOException e) {
         return of(file, e, false);
+    }
+
+    /** As {@link #ofSync}, for a directory. One that is there and could not be opened was not synced, and has lost nothing. */
+    static IOException ofDirectorySync(Path directory, IOException e) {
+        return of(directory, e, !(e instanceof FileSystemException) || e instanceof NoSuchFileException);
     }
 
     /** Returns {@code e}, from a sync of {@code file}, with the name of the file. */

@@ -98,7 +98,7 @@ final class SegmentList {
                 files.syncDirectory(directory);
             } catch (IOException e) {
                 directoryDirty.set(true);
-                throw DiskFault.ofSync(directory, e);
+                throw DiskFault.ofDirectorySync(directory, e);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.barnabas.log.segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,6 +22,8 @@ public final class DiskFaults extends ForwardingFiles {
     private volatile Predicate<Path> where = file -> true;
     private final AtomicLong synced = new AtomicLong();
     private final AtomicLong segmentReads = new AtomicLong();
+    private final AtomicLong refusedOpens = new AtomicLong();
+    private volatile boolean hasDescriptors = true;
     private boolean holding;
     private int held;
 
@@ -31,6 +34,11 @@ public final class DiskFaults extends ForwardingFiles {
     /** Only files below a directory have faults. */
     public void only(Path directory) {
         where = file -> file.startsWith(directory);
+    }
+
+    /** Only one file or directory has faults, and nothing below it. */
+    public void onlyAt(Path path) {
+        where = path::equals;
     }
 
     /** From now on writes fail; {@code null} heals them. */
@@ -46,6 +54,23 @@ public final class DiskFaults extends ForwardingFiles {
     /** From now on syncs fail; {@code null} heals them. */
     public void failSyncs(IOException fault) {
         syncs.set(fault);
+    }
+
+    /** Whether files and directories can be opened, or the process has too many open files. */
+    public void haveDescriptors(boolean have) {
+        hasDescriptors = have;
+    }
+
+    /** Opens that failed for want of a descriptor. */
+    public long refusedOpens() {
+        return refusedOpens.get();
+    }
+
+    private void takeDescriptor(Path file) throws IOException {
+        if (!hasDescriptors && where.test(file)) {
+            refusedOpens.incrementAndGet();
+            throw new FileSystemException(file.toString(), null, "Too many open files");
+        }
     }
 
     /** From now on syncs of files wait for {@link #releaseSyncs}. */
@@ -96,11 +121,13 @@ public final class DiskFaults extends ForwardingFiles {
 
     @Override
     public FileChannel open(Path file) throws IOException {
+        takeDescriptor(file);
         return new Channel(super.open(file), file);
     }
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
+        takeDescriptor(directory);
         fail(syncs, directory);
         super.syncDirectory(directory);
     }
