@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
@@ -29,6 +30,8 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
  * remaining namespaces.
  */
 public final class ChaosCluster implements AutoCloseable {
+
+    private static final int MOST_LANES = 3;
 
     private final Path launcher;
     private final Network network;
@@ -253,7 +256,16 @@ public final class ChaosCluster implements AutoCloseable {
         return "# A node of a chaos run.\n"
                 + LocalCluster.settings(id, options.nodes(), voters, address(id, 0), address(id, 1), address(id, 2))
                 + "insecure.listeners=true\n"
-                + LocalCluster.lines(options.settings());
+                + LocalCluster.lines(settings(id));
+    }
+
+    /** Gives the nodes one, two and three lanes. The first release would refuse to start with that setting. */
+    private Map<String, String> settings(int id) {
+        Map<String, String> settings = new TreeMap<>(options.settings());
+        if (options.earlier().isEmpty()) {
+            settings.putIfAbsent("num.lanes", Integer.toString((id - 1) % MOST_LANES + 1));
+        }
+        return settings;
     }
 
     /** Returns an admin client of the cluster, which the caller closes. */

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 final class UpgradeFinish {
 
     private static final Duration STOPPING = Duration.ofSeconds(30);
-    private static final Duration RESTART = Duration.ofSeconds(60);
+    private static final Duration RESTART = Duration.ofMinutes(3);
     private static final long POLL_MS = 200;
 
     /** The number of writes that must be acknowledged at the new level, which takes a few seconds. */
