@@ -133,6 +133,8 @@ final class Segment {
                 tail.add(header, after.size(), writtenNs);
                 after = plus(after, header);
             }
+            // A flush may have cleared the flag before the write. One that sees the new extent must find it set.
+            dirty.set(true);
             extent = after;
         } catch (IOException | RuntimeException e) {
             tail.truncate(before.nextOffset());
@@ -144,8 +146,6 @@ final class Segment {
             }
             throw e;
         }
-        // A flush that ran between the write and here has cleared the flag.
-        dirty.set(true);
     }
 
     /** Sets the extent that was found in the file, which ends with it. */
