@@ -64,7 +64,9 @@ class MetadataQuorumTest {
             await().atMost(Duration.ofMinutes(3))
                     .untilAsserted(
                             () -> assertThat(back.image().topics().keySet()).containsExactly("t", "u"));
-            assertThat(back.image()).isEqualTo(follower.image());
+            // The nodes send no heartbeats here, so the leader may be fencing them just now.
+            await().atMost(Duration.ofMinutes(3))
+                    .untilAsserted(() -> assertThat(back.image()).isEqualTo(follower.image()));
         }
     }
 
