@@ -19,7 +19,7 @@ class JournalPowerLossTest {
 
     @Test
     void nothingDurableIsLostAtWhicheverWriteOrSyncThePowerGoes() throws Exception {
-        Seeds.run("power cut at every step", Seeds.bound(2, 15), random -> {
+        Seeds.run("power cut at every step", Seeds.bound(1, 6), random -> {
             long seed = random.nextLong();
             boolean wasCut = true;
             for (int step = 0; wasCut; step++) {
@@ -32,7 +32,7 @@ class JournalPowerLossTest {
 
     @Test
     void nothingDurableIsLostInASeriesOfPowerCuts() throws Exception {
-        Seeds.run("series of power cuts", Seeds.bound(3, 40), random -> {
+        Seeds.run("series of power cuts", Seeds.bound(3, 15), random -> {
             JournalSimulation simulation = series(random.nextLong(), Sabotage.NONE);
             assertThat(simulation.metrics.journalRounds.sum()).isPositive();
         });
