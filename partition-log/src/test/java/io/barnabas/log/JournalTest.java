@@ -175,6 +175,10 @@ class JournalTest {
         losePower();
         damageRound(2);
         hosts.start(NODE);
+        UUID other = hosts.create("later", LogConfig.DEFAULT);
+        hosts.stop(NODE);
+        hosts.start(NODE);
+        assertThat(failure(other)).as("a replica from after the damage").isEmpty();
         assertThat(hosts.host(NODE).remains(partition).get()).contains(new LogRemains(0, 3, 1));
         hosts.recover(NODE, partition);
         assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "2=c");

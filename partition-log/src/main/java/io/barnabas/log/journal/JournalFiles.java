@@ -125,7 +125,7 @@ final class JournalFiles implements Closeable {
 
     /** Returns the mark by which the rounds from {@code firstRound} on are needed. */
     JournalMark mark(long firstRound) {
-        return new JournalMark(id, firstRound, sizes[0], sizes[1]);
+        return new JournalMark(id, firstRound, sizes[0], sizes[1], false);
     }
 
     @Override

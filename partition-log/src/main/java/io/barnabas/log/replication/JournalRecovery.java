@@ -46,16 +46,23 @@ final class JournalRecovery implements ReplicaLog.Replay {
         if (mark.isEmpty()) {
             return Optional.empty();
         }
-        JournalScan scan = JournalScan.read(files, directory.journal(), JournalMark.decode(mark.get()));
+        JournalMark stored = JournalMark.decode(mark.get());
+        JournalScan scan = JournalScan.read(files, directory.journal(), stored);
+        LOG.info(
+                "{} was not stopped cleanly; its journal has writes of {} partitions, which are replayed",
+                directory,
+                scan.partitions().size());
         JournalRecovery recovery = new JournalRecovery(directory, directories, scan);
         try {
-            if (scan.damage().isPresent()) {
+            if (scan.damage().isPresent() && !stored.isDamageNoted()) {
                 recovery.loseAll(scan.damage().get());
+                // Later starts must not stop the replicas that were repaired since.
+                directory.storeJournalMark(stored.withDamageNoted().encode()).join();
             }
             return Optional.of(recovery);
-        } catch (IOException e) {
+        } catch (IOException | CompletionException e) {
             recovery.close();
-            throw e;
+            throw new IOException(e.getMessage(), e);
         }
     }
 
@@ -100,19 +107,13 @@ final class JournalRecovery implements ReplicaLog.Replay {
 
     /** Removes the journal's mark, unless a replica needs it; returns whether a new journal may begin. */
     boolean release() {
-        boolean isNeeded = !unreplayed().isEmpty();
-        // A damaged journal loses its mark: at the next start it would stop the replicas that were repaired since.
-        if (directory.offline().isPresent() || scan.damage().isEmpty() && isNeeded) {
+        if (directory.offline().isPresent() || !unreplayed().isEmpty()) {
             return false;
         }
         try {
             directory.storeJournalMark(null).join();
         } catch (CompletionException e) {
             LOG.warn("the mark of the journal of {} cannot be removed: {}", directory, e.getMessage());
-            return false;
-        }
-        if (isNeeded) {
-            // Until the node stops, a recovery can still save the records behind the damage.
             return false;
         }
         close();

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 class GoldenJournalTest {
 
     private static final LogIdentity LOG = new LogIdentity(new UUID(1, 2), 3, 4);
-    private static final JournalMark MARK = new JournalMark(0x1122334455667788L, 9, 4096, 0);
+    private static final JournalMark MARK = new JournalMark(0x1122334455667788L, 9, 4096, 0, false);
     private static final String MARK_BYTES =
-            "01" + "1122334455667788" + "0000000000000009" + "0000000000001000" + "0000000000000000";
+            "01" + "1122334455667788" + "0000000000000009" + "0000000000001000" + "0000000000000000" + "00";
     private static final String ROUND_BYTES = "1122334455667788" + "0000000000000009" + "00000037" + "32e8e353"
             + "00000000000000010000000000000002" + "0000000000000003" + "0000000000000004"
             + "0000000000000005" + "0000000000000006" + "00000003" + "616263";

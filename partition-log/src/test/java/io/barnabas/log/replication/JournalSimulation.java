@@ -220,7 +220,7 @@ final class JournalSimulation {
         if (stored.get(MARK) != null) {
             JournalMark mark = JournalMark.decode(stored.get(MARK));
             if (sabotage == Sabotage.RECYCLED_ROUNDS_READ) {
-                mark = new JournalMark(mark.id(), 0, mark.bytes0(), mark.bytes1());
+                mark = new JournalMark(mark.id(), 0, mark.bytes0(), mark.bytes1(), false);
             }
             JournalScan scan = JournalScan.read(files, JOURNAL, mark);
             assertThat(scan.damage())
