@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
                     + "same, and tell the ratio of each figure. A third system, the floor, does the least that is needed to"
                     + " acknowledge a batch after two of three nodes have synced it.",
             "The clients are stock ones and run in this process. Apache Kafka is fetched from Maven Central "
-                    + "(needs mvn). Ratios are Barnabas' median over Kafka's.",
+                    + "(needs mvn). Ratios are Barnabas' median over Kafka's. By default it runs for two to three hours, "
+                    + "and needs about 25 GB of disk.",
             "",
             "Workloads: start, produce, produce-small, end-to-end-RATE, scan, failover, failover-silent, partitions, restart,"
                     + " transactions, mixed, queue, streams, and omb:NAME, a workload of the OpenMessaging Benchmark with one"

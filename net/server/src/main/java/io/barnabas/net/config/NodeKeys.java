@@ -209,9 +209,10 @@ public final class NodeKeys {
             Interval at which the page cache's part of the logs is synced to disk with log.flush=async.""");
     public static final Setting<Long> LOG_JOURNAL_BYTES =
             STORAGE.add("log.journal.bytes", longInteger(0, 1L << 30), JournalConfig.DEFAULT_BYTES, """
-            Size to which the journal of each log directory may grow, from 2 MiB. One fsync of the journal makes the small
-            batches of all partitions durable. A larger one needs fewer checkpoints, and takes longer to replay after a crash.
-            With 0 there is no journal, and each partition syncs its own segment.""");
+            Size to which the journal of each log directory may grow; it begins with 2 MiB, also if the value is less. One
+            fsync of the journal makes the small batches of all partitions durable. A larger one needs fewer checkpoints, and
+            takes longer to replay after a crash. With 0 no journal is written, and each partition syncs its own segment;
+            journal/ may then be deleted after a clean stop.""");
     public static final Setting<Long> LOG_INDEX_CACHE_BYTES =
             STORAGE.add("log.index.cache.bytes", longInteger(1 << 20), 32 << 20, """
             Memory for the index of all partitions: blocks that were read, and entries that are not in a file yet.""");

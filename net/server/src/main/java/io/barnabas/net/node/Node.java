@@ -192,6 +192,7 @@ public final class Node implements AutoCloseable {
         FileNeeds files = countFiles(directories);
         ReplicaLinks links = new ReplicaLinks(new RaftTransport(RaftSettings.partitionTransport(
                 config, directories.metadata().identity().clusterId(), memory.nodes())));
+        LOG.info("lanes for partitions: {}", links.eventLoops().size());
         PartitionHost host = openPartitions(directories, quorum, links);
 
         // Clients are sent here as soon as the node has registered, so everything that takes time comes before.
