@@ -15,7 +15,7 @@ public record JournalConfig(long fileBytes, int roundBytes, int smallWriteBytes,
 
     static final int ROUND_BYTES = 1 << 20;
     /** Above this size, writing the bytes twice costs more than another fsync. */
-    private static final int SMALL_WRITE_BYTES = Integer.getInteger("small", 64 << 10);
+    private static final int SMALL_WRITE_BYTES = 64 << 10;
 
     private static final long CHECKPOINT_MS = 30_000;
 
