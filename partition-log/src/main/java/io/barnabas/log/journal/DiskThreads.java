@@ -1,9 +1,8 @@
 package io.barnabas.log.journal;
 
+import io.barnabas.log.ThreadPools;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The threads of one log directory. A disk that hangs holds only its own.
@@ -16,26 +15,13 @@ public record DiskThreads(Executor rounds, Executor syncs, Executor checkpoints)
 
     private static final int SYNC_THREADS = 8;
     private static final int CHECKPOINT_THREADS = 4;
-    private static final long IDLE_SECONDS = 10;
 
     /** Creates threads that start when there is work and end when there is none, so that they need not be closed. */
     public static DiskThreads named(String disk) {
         return new DiskThreads(
-                pool("log-journal-" + disk, 1),
-                pool("log-disk-" + disk, SYNC_THREADS),
-                pool("log-checkpoint-" + disk, CHECKPOINT_THREADS));
-    }
-
-    private static Executor pool(String name, int threads) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads,
-                threads,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                Thread.ofPlatform().daemon().name(name + "-", 0).factory());
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+                ThreadPools.onDemand("log-journal-" + disk, 1),
+                ThreadPools.onDemand("log-disk-" + disk, SYNC_THREADS),
+                ThreadPools.onDemand("log-checkpoint-" + disk, CHECKPOINT_THREADS));
     }
 
     /** Whether a log waits for one of the {@link #syncs} threads. */

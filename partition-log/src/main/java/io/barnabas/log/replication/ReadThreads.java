@@ -1,11 +1,10 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.ThreadPools;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The threads for clients' reads that may wait for a disk. Each log directory has its own threads and its own bounded queue, so
@@ -16,8 +15,6 @@ final class ReadThreads {
     static final int THREADS = 4;
     static final int MAX_WAITING = 1_024;
 
-    private static final long IDLE_SECONDS = 30;
-
     private final Map<Path, ThreadPoolExecutor> pools = new ConcurrentHashMap<>();
 
     /**
@@ -26,24 +23,13 @@ final class ReadThreads {
      * @throws java.util.concurrent.RejectedExecutionException when the directory's queue is full
      */
     void execute(Path directory, Runnable read) {
-        pools.computeIfAbsent(directory, unused -> newPool()).execute(read);
+        pools.computeIfAbsent(directory, unused -> ThreadPools.onDemand("log-read", THREADS, MAX_WAITING))
+                .execute(read);
     }
 
     /** Whether a read of a log directory would be rejected now. */
     boolean isFull(Path directory) {
         ThreadPoolExecutor pool = pools.get(directory);
         return pool != null && pool.getQueue().remainingCapacity() == 0;
-    }
-
-    private static ThreadPoolExecutor newPool() {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                IDLE_SECONDS,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(MAX_WAITING),
-                Thread.ofPlatform().daemon().name("log-read-", 0).factory());
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
     }
 }

@@ -3,6 +3,7 @@ package io.barnabas.log.tier;
 import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.RemoteStorageConfig;
+import io.barnabas.log.ThreadPools;
 import io.barnabas.log.compact.CleanerThread;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.directory.LogDirectoryStatus;
@@ -19,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -40,8 +40,8 @@ public final class TieredStorage implements AutoCloseable {
     private final Supplier<List<LogDirectoryStatus>> directories;
     private final DecompressionBudget unpacking;
     private final long retentionCheckMs;
-    private final ExecutorService uploads = pool("remote-upload-", UPLOAD_THREADS);
-    private final ExecutorService downloads = pool("remote-download-", DOWNLOAD_THREADS);
+    private final ExecutorService uploads = pool("remote-upload", UPLOAD_THREADS);
+    private final ExecutorService downloads = pool("remote-download", DOWNLOAD_THREADS);
     private final DownloadCache<RemoteIndex> indexes =
             new DownloadCache<>(downloads, () -> INDEX_CACHE_BYTES, this::nowMs, index -> {});
     private final DownloadCache<ScratchSegment> chunks =
@@ -85,15 +85,8 @@ public final class TieredStorage implements AutoCloseable {
     }
 
     private static ExecutorService pool(String name, int threads) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads,
-                threads,
-                1,
-                TimeUnit.MINUTES,
-                new LinkedBlockingQueue<>(),
-                Thread.ofPlatform().daemon().name(name, 0).factory(),
-                new ThreadPoolExecutor.DiscardPolicy());
-        pool.allowCoreThreadTimeOut(true);
+        ThreadPoolExecutor pool = ThreadPools.onDemand(name, threads);
+        pool.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         return pool;
     }
 
