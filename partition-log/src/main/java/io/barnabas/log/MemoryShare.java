@@ -5,18 +5,24 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A part of the node's memory that is set aside for one purpose. Before a caller holds bytes for that purpose, it takes them
  * from the share; it gives them back when done. While too little is left callers wait, in the order in which they came. For
- * any thread.
+ * any thread. Every lane takes and gives for each frame, so neither needs a lock as long as no caller waits.
  */
 public final class MemoryShare {
 
     private final String purpose;
     private final long size;
     private final Deque<Reservation> waiting = new ArrayDeque<>();
-    private long taken;
+    private final AtomicLong taken = new AtomicLong();
+    /**
+     * Whether {@link #waiting} has a request. A request sets this and then reads {@link #taken}; {@link #give} lowers that and
+     * then reads this. So one of the two sees the other, and no request waits for bytes that are left.
+     */
+    private volatile boolean hasWaiting;
 
     /** A request for bytes that waits until enough are left. */
     public static final class Reservation {
@@ -54,27 +60,32 @@ public final class MemoryShare {
     /**
      * The number of bytes taken now; more than {@link #size} when {@link #take} has counted bytes that were held already.
      */
-    public synchronized long taken() {
-        return taken;
+    public long taken() {
+        return taken.get();
     }
 
     /** Takes bytes if enough are left and no other caller waits. */
-    public synchronized boolean tryTake(long bytes) {
-        if (!waiting.isEmpty() || bytes > size - taken) {
-            return false;
+    public boolean tryTake(long bytes) {
+        return !hasWaiting && takeIfLeft(bytes);
+    }
+
+    private boolean takeIfLeft(long bytes) {
+        for (long before = taken.get(); bytes <= size - before; before = taken.get()) {
+            if (taken.compareAndSet(before, before + bytes)) {
+                return true;
+            }
         }
-        taken += bytes;
-        return true;
+        return false;
     }
 
     /** Counts bytes that are held already, even if the share is exceeded. Later callers wait until enough are left again. */
-    public synchronized void take(long bytes) {
-        taken += bytes;
+    public void take(long bytes) {
+        taken.addAndGet(bytes);
     }
 
     /**
-     * Takes bytes as soon as enough are left, and then runs a task: at once, or later on the thread that gives them back, so
-     * the task must be short.
+     * Takes bytes as soon as enough are left, and then runs a task: at once, or later on another thread that uses the share,
+     * so the task must be short.
      *
      * @return the request, to be {@link #withdraw withdrawn} when the bytes are no longer wanted
      */
@@ -82,13 +93,10 @@ public final class MemoryShare {
         requireEnough(bytes);
         Reservation reservation = new Reservation(bytes, granted);
         synchronized (this) {
-            if (!waiting.isEmpty() || bytes > size - taken) {
-                waiting.add(reservation);
-                return reservation;
-            }
-            taken += bytes;
+            waiting.add(reservation);
+            hasWaiting = true;
         }
-        granted.run();
+        grantWaiting();
         return reservation;
     }
 
@@ -99,7 +107,7 @@ public final class MemoryShare {
             withdrawn = waiting.remove(reservation);
         }
         // The requests behind it may be smaller.
-        give(0);
+        grantWaiting();
         return withdrawn;
     }
 
@@ -126,19 +134,22 @@ public final class MemoryShare {
 
     /** Gives bytes back, and grants the requests that fit now. */
     public void give(long bytes) {
-        List<Reservation> granted = List.of();
+        if (taken.addAndGet(-bytes) < 0) {
+            taken.addAndGet(bytes);
+            throw new IllegalStateException("more memory for " + purpose + " comes back than was taken");
+        }
+        if (hasWaiting) {
+            grantWaiting();
+        }
+    }
+
+    private void grantWaiting() {
+        List<Reservation> granted = new ArrayList<>();
         synchronized (this) {
-            if (bytes > taken) {
-                throw new IllegalStateException("more memory for " + purpose + " comes back than was taken");
-            }
-            taken -= bytes;
-            while (!waiting.isEmpty() && waiting.getFirst().bytes <= size - taken) {
-                if (granted.isEmpty()) {
-                    granted = new ArrayList<>();
-                }
-                taken += waiting.getFirst().bytes;
+            while (!waiting.isEmpty() && takeIfLeft(waiting.getFirst().bytes)) {
                 granted.add(waiting.removeFirst());
             }
+            hasWaiting = !waiting.isEmpty();
         }
         granted.forEach(reservation -> reservation.granted.run());
     }

@@ -6,9 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class MemoryShareTest {
 
@@ -90,6 +97,31 @@ class MemoryShareTest {
         waiter.interrupt();
         waiter.join();
         share.give(100);
+        assertThat(share.taken()).isZero();
+    }
+
+    @Test
+    @Timeout(60)
+    void threadsNeverExceedTheShareAndNoneWaitsForBytesThatAreLeft() throws Exception {
+        AtomicLong held = new AtomicLong();
+        Callable<Long> user = () -> {
+            long most = 0;
+            for (int i = 0; i < 20_000; i++) {
+                int bytes = 1 + i % 100;
+                if (!share.tryTake(bytes)) {
+                    share.await(bytes);
+                }
+                most = Math.max(most, held.addAndGet(bytes));
+                held.addAndGet(-bytes);
+                share.give(bytes);
+            }
+            return most;
+        };
+        try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
+            for (Future<Long> most : threads.invokeAll(Collections.nCopies(4, user))) {
+                assertThat(most.get()).isEqualTo(100);
+            }
+        }
         assertThat(share.taken()).isZero();
     }
 
