@@ -1,6 +1,7 @@
 package io.barnabas.log.journal;
 
 import java.io.IOException;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +9,13 @@ import org.jspecify.annotations.Nullable;
  * time, until {@link #roundEnded} or {@link #writeAndSync} has returned; it adds itself again when more has gathered by then.
  */
 public interface DiskLog {
+
+    /**
+     * Notes the queue that the log waits in from now on: until {@link #roundEnded}, or until {@link #writeAndSync} begins.
+     *
+     * @param turns counts the logs whose turn has come in that queue
+     */
+    void waitsIn(LongSupplier turns);
 
     /** Whether all that waits is appends of at most this many bytes together. */
     boolean hasSmallWrite(int mostBytes);

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ public final class DiskWriter {
     private final LogMetrics metrics;
     private final Runnable afterRound;
     private final Queue<DiskLog> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicLong roundTurns = new AtomicLong();
+    private final AtomicLong syncTurns = new AtomicLong();
     private final AtomicBoolean isAwake = new AtomicBoolean();
     /** Whether the journal has failed or ended, so that no round may be written. */
     private volatile boolean suspended;
@@ -74,10 +77,19 @@ public final class DiskWriter {
     /** Takes a log that has something to write. A round begins only with {@link #wake}, so that it has all logs of a request. */
     public void add(DiskLog log) {
         if (isForRound(log)) {
+            log.waitsIn(roundTurns::get);
             waiting.add(log);
         } else {
-            threads.syncs().execute(log::writeAndSync);
+            syncLater(log);
         }
+    }
+
+    private void syncLater(DiskLog log) {
+        log.waitsIn(syncTurns::get);
+        threads.syncs().execute(() -> {
+            syncTurns.incrementAndGet();
+            log.writeAndSync();
+        });
     }
 
     private boolean isForRound(DiskLog log) {
@@ -132,7 +144,7 @@ public final class DiskWriter {
         Journal open = journal();
         if (open == null) {
             for (DiskLog log = waiting.poll(); log != null; log = waiting.poll()) {
-                threads.syncs().execute(log::writeAndSync);
+                syncLater(log);
             }
             return;
         }
@@ -141,7 +153,7 @@ public final class DiskWriter {
         if (inRound.isEmpty() || append(open, next)) {
             inRound.forEach(DiskLog::roundEnded);
         } else {
-            inRound.forEach(log -> threads.syncs().execute(log::writeAndSync));
+            inRound.forEach(this::syncLater);
         }
     }
 
@@ -151,10 +163,12 @@ public final class DiskWriter {
             DiskLog log = waiting.poll();
             if (log == null) {
                 return;
-            } else if (log.writeSmall(into, small)) {
+            }
+            roundTurns.incrementAndGet();
+            if (log.writeSmall(into, small)) {
                 inRound.add(log);
             } else {
-                threads.syncs().execute(log::writeAndSync);
+                syncLater(log);
             }
         }
     }

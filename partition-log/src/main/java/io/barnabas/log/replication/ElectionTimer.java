@@ -68,7 +68,8 @@ final class ElectionTimer {
     /** Steps down when the disk stands still: the leader would take clients' records until it has no more memory. */
     private void keepWriting(long nowNs) {
         ReplicaState state = driver.state();
-        if (disk.standsStill(state.log().syncedOffset(), state.highWatermark(), nowNs)) {
+        if (disk.standsStill(
+                state.log().syncedOffset(), state.highWatermark(), driver.log().queueTurns(), nowNs)) {
             LOG.warn("{}: its disk hangs, so it gives up the leadership", replica);
             driver.resignAtOnce();
         }
@@ -85,7 +86,7 @@ final class ElectionTimer {
 
     /** Notes that the disk had nothing to write until now, while no ticks came. */
     void wasIdle(long nowNs) {
-        disk.standsStill(0, 0, nowNs);
+        disk.standsStill(0, 0, 0, nowNs);
     }
 
     /** Notes that the disk has written something. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * how far the log is durable: in synced segments, or in the synced journal.
  */
 final class LogWriter implements DiskLog {
+
+    private static final LongSupplier NOT_QUEUED = () -> -1;
 
     private final ReplicaLog.Setting setting;
     private final LogFiles files;
@@ -34,6 +37,7 @@ final class LogWriter implements DiskLog {
     /** The log's end after its write in the round that is under way. */
     private long roundEnd;
 
+    private volatile LongSupplier queueTurns = NOT_QUEUED;
     private volatile boolean closed;
     /** Why the disk is no longer trusted. */
     private volatile @Nullable IOException failure;
@@ -50,6 +54,16 @@ final class LogWriter implements DiskLog {
 
     private boolean isUsable() {
         return !closed && failure == null;
+    }
+
+    @Override
+    public void waitsIn(LongSupplier turns) {
+        queueTurns = turns;
+    }
+
+    /** A number that changes while the log waits for a disk that writes other logs ahead of it. */
+    long queueTurns() {
+        return queueTurns.getAsLong();
     }
 
     @Override
@@ -97,6 +111,7 @@ final class LogWriter implements DiskLog {
 
     @Override
     public void roundEnded() {
+        queueTurns = NOT_QUEUED;
         owner.flushed(files.startOffset(), roundEnd, files.truncations());
         if (queue.keepsWorker()) {
             setting.disk().add(this);
@@ -105,6 +120,7 @@ final class LogWriter implements DiskLog {
 
     @Override
     public void writeAndSync() {
+        queueTurns = NOT_QUEUED;
         DiskWriter disk = setting.disk();
         while (writeGathered()) {
             if (!disk.mayStay(this)) {

@@ -309,6 +309,11 @@ final class ReplicaLog implements Closeable {
         submit().wake();
     }
 
+    /** As {@link LogWriter#queueTurns}. */
+    long queueTurns() {
+        return writer.queueTurns();
+    }
+
     /** Passes the appended batches to the disk's writer, and returns it: the caller wakes it once for all its logs. */
     DiskWriter submit() {
         if (queue.submit()) {

@@ -13,9 +13,9 @@ class DiskWatchTest {
 
     @Test
     void aDiskThatOthersOvertakeForLongStandsStillUntilItWrites() {
-        assertThat(watch.standsStill(5, 9, 0)).isFalse();
-        assertThat(watch.standsStill(5, 9, 3 * SECOND)).isFalse();
-        assertThat(watch.standsStill(5, 9, 3 * SECOND + 1)).isTrue();
+        assertThat(watch.standsStill(5, 9, 0, 0)).isFalse();
+        assertThat(watch.standsStill(5, 9, 0, 3 * SECOND)).isFalse();
+        assertThat(watch.standsStill(5, 9, 0, 3 * SECOND + 1)).isTrue();
         assertThat(watch.standsStill()).isTrue();
         watch.moves();
         assertThat(watch.standsStill()).isFalse();
@@ -24,9 +24,18 @@ class DiskWatchTest {
     @Test
     void neitherASlowDiskNorAnIdleOneStandsStill() {
         for (int i = 0; i < 10; i++) {
-            assertThat(watch.standsStill(i, 100, 2 * i * SECOND)).isFalse();
+            assertThat(watch.standsStill(i, 100, 0, 2 * i * SECOND)).isFalse();
         }
-        assertThat(watch.standsStill(100, 100, 30 * SECOND)).isFalse();
-        assertThat(watch.standsStill(100, 100, 90 * SECOND)).isFalse();
+        assertThat(watch.standsStill(100, 100, 0, 30 * SECOND)).isFalse();
+        assertThat(watch.standsStill(100, 100, 0, 90 * SECOND)).isFalse();
+    }
+
+    @Test
+    void aLogThatWaitsInAQueueStandsStillOnlyWhenTheQueueDoes() {
+        for (int turn = 0; turn <= 10; turn++) {
+            assertThat(watch.standsStill(5, 9, turn, turn * SECOND)).isFalse();
+        }
+        assertThat(watch.standsStill(5, 9, 10, 13 * SECOND)).isFalse();
+        assertThat(watch.standsStill(5, 9, 10, 13 * SECOND + 1)).isTrue();
     }
 }
