@@ -24,10 +24,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +59,7 @@ class WorkloadsTest {
     static final BarnabasExtension NODES = BarnabasExtension.ofNodes(3);
 
     /**
-     * Runs a workload until a number of changes were acknowledged.
+     * Runs a workload until a number of changes were acknowledged, and it has made each kind of call: it chooses them at random.
      *
      * @param calls the kinds of calls that must have succeeded
      * @param tried a promise that must have been checked
@@ -84,10 +87,15 @@ class WorkloadsTest {
         long seed = given.isEmpty() ? System.nanoTime() : Long.parseLong(given);
         System.out.println(name + ": seed " + seed);
         Path file = directory.resolve(name + ".jsonl");
+        List<String> expected = List.of(calls.split(" "));
+        Successes successes = new Successes();
         try (Journal journal = new Journal(file)) {
-            Recorder recorder = new Recorder(System::nanoTime, journal);
+            Recorder recorder = new Recorder(System::nanoTime, journal, successes);
             recorder.started(name, seed, 3, System.currentTimeMillis());
-            run(Workloads.named(name, new LoadContext(recorder, NODES.bootstrapServers(), seed)), acknowledgements);
+            run(
+                    Workloads.named(name, new LoadContext(recorder, NODES.bootstrapServers(), seed)),
+                    acknowledgements,
+                    () -> successes.kinds.containsAll(expected));
         }
         History history = Journal.of(file);
         Report report = Examination.of(history, Promises.all(GRACE_NS, MAX_STEPS), new Unavailability(UNAVAILABLE_NS));
@@ -101,7 +109,7 @@ class WorkloadsTest {
                 .filteredOn(judgement -> judgement.promise().equals(tried))
                 .singleElement()
                 .satisfies(judgement -> assertThat(judgement.checked()).isPositive());
-        assertThat(successes(history)).containsExactly(calls.split(" "));
+        assertThat(successes.kinds).containsExactlyElementsOf(expected);
         assertThat(isTrimmed(history)).isEqualTo(name.equals("trimmed"));
         assertThat(directory.resolve(name + ".html")).content().contains("Passed");
     }
@@ -115,12 +123,14 @@ class WorkloadsTest {
         assertThat(Workloads.all(context)).extracting(Workload::name).containsExactlyElementsOf(Workloads.names());
     }
 
-    private static void run(Workload load, int acknowledgements) throws Exception {
+    private static void run(Workload load, int acknowledgements, BooleanSupplier hasMadeAllCalls) throws Exception {
         try (load;
                 Admin admin = Admin.create(Map.of("bootstrap.servers", NODES.bootstrapServers()))) {
             load.prepare(admin);
             load.start();
-            Awaitility.await(load.name()).atMost(TIMEOUT).until(() -> load.acknowledged() >= acknowledgements);
+            Awaitility.await(load.name())
+                    .atMost(TIMEOUT)
+                    .until(() -> load.acknowledged() >= acknowledgements && hasMadeAllCalls.getAsBoolean());
             load.stop();
             load.readBack(READING_TIMEOUT);
             assertThat(load.operations()).isGreaterThan(acknowledgements);
@@ -144,11 +154,14 @@ class WorkloadsTest {
         return isTrimmed;
     }
 
-    /** Returns the kinds of calls of which at least one succeeded. */
-    private static Set<String> successes(History history) {
-        Map<Long, Call> calls = new HashMap<>();
-        Set<String> kinds = new TreeSet<>();
-        for (Event event : history) {
+    /** Collects the kinds of calls of which at least one has succeeded. */
+    private static final class Successes implements Consumer<Event> {
+
+        private final Map<Long, Call> calls = new HashMap<>();
+        private final Set<String> kinds = new ConcurrentSkipListSet<>();
+
+        @Override
+        public void accept(Event event) {
             switch (event) {
                 case Event.Invocation invocation -> calls.put(invocation.operation(), invocation.call());
                 case Event.Completion(long time, long operation, Result.Ok ok) ->
@@ -156,6 +169,5 @@ class WorkloadsTest {
                 default -> {}
             }
         }
-        return kinds;
     }
 }
