@@ -5,12 +5,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -24,6 +26,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -51,7 +54,6 @@ final class IndexStore implements AutoCloseable {
     private final ColumnFamilyOptions segmentOptions;
     private final DBOptions options;
     private final WriteOptions withoutLog = new WriteOptions().setDisableWAL(true);
-    private final ReadOptions withinPrefix = new ReadOptions();
     private final ReadOptions acrossPrefixes = new ReadOptions().setTotalOrderSeek(true);
     private final RocksDB db;
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
@@ -139,31 +141,46 @@ final class IndexStore implements AutoCloseable {
     }
 
     Optional<IndexEntry> floor(UUID partition, long offset) throws RocksDBException {
-        return last(offsets, IndexKeys.offsetKey(partition, offset), partition, false);
+        return last(
+                offsets,
+                IndexKeys.offsetKey(partition, 0),
+                IndexKeys.offsetKey(partition, offset),
+                (key, value) -> IndexKeys.offsetEntry(partition, key, value));
     }
 
     /** Returns the last entry of a segment up to which no timestamp is larger than {@code timestampMs}. */
     Optional<IndexEntry> floorTime(UUID partition, long segmentBase, long timestampMs) throws RocksDBException {
-        return last(timestamps, IndexKeys.timeKey(partition, segmentBase, timestampMs), partition, true)
-                .filter(entry -> entry.segmentBase() == segmentBase);
+        return last(
+                timestamps,
+                IndexKeys.timeKey(partition, segmentBase, Long.MIN_VALUE),
+                IndexKeys.timeKey(partition, segmentBase, timestampMs),
+                (key, value) -> IndexKeys.timeEntry(partition, key, value));
     }
 
-    private Optional<IndexEntry> last(ColumnFamilyHandle family, byte[] upTo, UUID partition, boolean byTime)
+    /** Returns the last entry between two keys with the same prefix, both included. */
+    private Optional<IndexEntry> last(
+            ColumnFamilyHandle family,
+            byte[] from,
+            byte[] upTo,
+            BiFunction<byte[], byte[], Optional<IndexEntry>> decoder)
             throws RocksDBException {
         lock.readLock().lock();
         try {
             if (closed) {
                 return Optional.empty();
             }
-            try (RocksIterator entries = db.newIterator(family, withinPrefix)) {
-                entries.seekForPrev(upTo);
-                entries.status();
-                if (!entries.isValid()) {
-                    return Optional.empty();
+            try (Slice end = new Slice(Arrays.copyOf(upTo, upTo.length + 1));
+                    ReadOptions bounded = new ReadOptions().setIterateUpperBound(end);
+                    RocksIterator entries = db.newIterator(family, bounded)) {
+                // A backward search that finds nothing passes the deleted ranges of all other partitions, whatever its
+                // bounds. A forward search stops at its upper bound, so it tells first whether there is anything to
+                // find.
+                entries.seek(from);
+                if (entries.isValid()) {
+                    entries.seekForPrev(upTo);
                 }
-                return byTime
-                        ? IndexKeys.timeEntry(partition, entries.key(), entries.value())
-                        : IndexKeys.offsetEntry(partition, entries.key(), entries.value());
+                entries.status();
+                return entries.isValid() ? decoder.apply(entries.key(), entries.value()) : Optional.empty();
             }
         } finally {
             lock.readLock().unlock();
@@ -322,7 +339,6 @@ final class IndexStore implements AutoCloseable {
 
     private void closeOptions() {
         acrossPrefixes.close();
-        withinPrefix.close();
         withoutLog.close();
         options.close();
         segmentOptions.close();

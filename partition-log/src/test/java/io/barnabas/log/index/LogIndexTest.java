@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,24 @@ class LogIndexTest {
     @Tag("search")
     void findsAsAListWould() throws Exception {
         Seeds.run("log index", Seeds.bound(1, 2), this::compareWithLists);
+    }
+
+    @Test
+    void aLookupThatFindsNothingDoesNotPassTheDeletionsOfOtherPartitions() throws IOException {
+        try (LogIndex index = Indexes.open(directory)) {
+            for (int other = 0; other < 10_000; other++) {
+                index.partition(new UUID(0, other)).trim(100);
+            }
+            index.partition(new UUID(0, 0)).clear();
+            IndexSink empty = index.partition(new UUID(1, 0));
+            long begunNs = System.nanoTime();
+            for (int lookup = 0; lookup < 5_000; lookup++) {
+                assertThat(empty.floor(Long.MAX_VALUE)).isEmpty();
+                assertThat(empty.beforeTime(0, Long.MAX_VALUE)).isEmpty();
+            }
+            // They take a tenth of a second, and a hundred times as long when they pass the deletions.
+            assertThat(Duration.ofNanos(System.nanoTime() - begunNs)).isLessThan(Duration.ofSeconds(5));
+        }
     }
 
     /** Neighbours in the order of keys, so that one partition's search could stray into another's. */
