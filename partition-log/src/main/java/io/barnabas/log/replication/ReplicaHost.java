@@ -282,6 +282,7 @@ public final class ReplicaHost implements PartitionHost {
         if (!replicas.containsKey(id) && directories.incarnationOf(id).isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
+        Optional.ofNullable(replicas.get(id)).map(LocalReplica::servedLog).ifPresent(ReplicaLog::omitShutdownFiles);
         return stop(id).thenRunAsync(
                         () -> {
                             try {
