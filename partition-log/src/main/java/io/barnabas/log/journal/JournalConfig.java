@@ -14,8 +14,11 @@ public record JournalConfig(long fileBytes, int roundBytes, int smallWriteBytes,
     public static final long DEFAULT_BYTES = 128L << 20;
 
     static final int ROUND_BYTES = 1 << 20;
-    /** Above this size, writing the bytes twice costs more than another fsync. */
-    private static final int SMALL_WRITE_BYTES = 64 << 10;
+    /**
+     * Holds the five batches of 16 KB that a producer with default settings may have under way for one partition. For a batch
+     * of 128 KB, writing the bytes twice costs more than another fsync.
+     */
+    private static final int SMALL_WRITE_BYTES = 96 << 10;
 
     private static final long CHECKPOINT_MS = 30_000;
 
