@@ -34,7 +34,7 @@ final class IndexWriter implements Closeable {
     private static final int CAPACITY = 1 << 14;
     private static final int BATCH = 1 << 11;
     private static final int ALIVE_CHECK_MS = 200;
-    private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** A change of the store. */
     interface Change {

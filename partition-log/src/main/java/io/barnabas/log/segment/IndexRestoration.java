@@ -81,7 +81,7 @@ final class IndexRestoration {
                         "a batch of offset " + header.baseOffset() + " stands where offset " + whole.nextOffset()
                                 + " or a higher one must follow");
             }
-            if (segment.entries().isDue(whole, lastIndexed)) {
+            if (segment.entries().isDue(whole, header, lastIndexed)) {
                 found.add(whole.entry(segment.baseOffset(), header.baseOffset()));
                 lastIndexed = whole.size();
             }

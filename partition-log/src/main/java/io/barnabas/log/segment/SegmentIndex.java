@@ -14,6 +14,10 @@ final class SegmentIndex {
 
     private static final long NEVER = -1;
 
+    // Batches of at least the first size get an entry only after the second, which takes 16 reads of a header at most.
+    private static final int LARGE_BATCH_BYTES = 4 << 10;
+    private static final int LARGE_BATCH_INTERVAL_BYTES = 64 << 10;
+
     private final IndexSink sink;
     private final long segmentBase;
     private final int intervalBytes;
@@ -61,16 +65,22 @@ final class SegmentIndex {
 
     /** The index entry of the batch after {@code before}; empty when the previous entry is near. */
     Optional<IndexEntry> dueEntry(Extent before, BatchHeader next) {
-        if (!isDue(before, lastIndexed)) {
+        if (!isDue(before, next, lastIndexed)) {
             return Optional.empty();
         }
         lastIndexed = before.size();
         return Optional.of(before.entry(segmentBase, next.baseOffset()));
     }
 
-    /** Whether the batch after {@code before} is indexed when the previous entry is at {@code lastPosition}. */
-    boolean isDue(Extent before, long lastPosition) {
-        return before.size() > 0 && before.size() - lastPosition >= intervalBytes;
+    /**
+     * Whether the batch after {@code before} is indexed when the previous entry is at {@code lastPosition}. An entry costs far
+     * more than it takes to read a batch's header, so batches of a few KB do not get one each.
+     */
+    boolean isDue(Extent before, BatchHeader next, long lastPosition) {
+        int interval = next.sizeInBytes() < LARGE_BATCH_BYTES
+                ? intervalBytes
+                : Math.max(intervalBytes, LARGE_BATCH_INTERVAL_BYTES);
+        return before.size() > 0 && before.size() - lastPosition >= interval;
     }
 
     /** Sets the position from which the distance to the next entry counts. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.LogSlice;
+import io.barnabas.log.index.IndexEntry;
 import io.barnabas.log.index.Indexes;
 import io.barnabas.log.index.LogIndex;
 import io.barnabas.log.rules.BatchHeader;
@@ -17,9 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SliceEndTest {
 
     private static final int BATCHES = 1_200;
-    private static final int MAX_READS = 20;
+    /** At each end, the check of an index entry and the headers of the 16 batches that may share it. */
+    private static final int MAX_READS = 2 * 18;
 
     @TempDir
     Path temp;
@@ -64,6 +71,31 @@ class SliceEndTest {
                 }
             }
         });
+    }
+
+    @Test
+    void largeBatchesShareAnIndexEntry() throws IOException {
+        SegmentLogConfig config = new SegmentLogConfig(1 << 30, 3_600_000, 4_096, DecompressionBudget.alone());
+        UUID partition = UUID.randomUUID();
+        try (LogIndex index = Indexes.open(temp.resolve("index"));
+                SegmentLog log = SegmentLog.open(files, temp.resolve("log"), config, index.partition(partition), 0)) {
+            for (int offset = 0; offset < 12; offset++) {
+                Stored stored = Fixture.stored(
+                        MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1, new byte[16_000]))
+                                .buffer(),
+                        offset,
+                        1);
+                log.append(List.of(Pending.of(stored.header(), stored.bytes())), 0);
+            }
+            index.flush();
+
+            assertThat(LongStream.range(0, 12)
+                            .mapToObj(index.partition(partition)::floor)
+                            .flatMap(Optional::stream)
+                            .map(IndexEntry::offset)
+                            .distinct())
+                    .containsExactly(5L, 10L);
+        }
     }
 
     /** Appends stretches of small and of large batches, with gaps between some. */

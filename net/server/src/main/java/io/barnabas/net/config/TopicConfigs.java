@@ -70,7 +70,8 @@ public final class TopicConfigs {
             ROLL);
     private static final Setting<Integer> INDEX_INTERVAL_BYTES =
             both("index.interval.bytes", "log.index.interval.bytes", integer(0), 4096, """
-            Bytes of log between two entries of the offset and time index.""");
+            Least number of bytes between two entries of the offset and time index. For batches of 4 KB or more it
+            is at least 64 KB.""");
 
     private static final Setting<List<String>> LOG_CLEANUP_POLICY =
             DEFAULTS.add("log.cleanup.policy", policies(POLICIES::containsAll), "delete", """
