@@ -97,6 +97,11 @@ final class DeferredFiles implements SegmentFiles {
     }
 
     @Override
+    public void evict(Path file, long bytes) {
+        beneath.evict(file, bytes);
+    }
+
+    @Override
     public long createdMs(Path file) throws IOException {
         return beneath.createdMs(file);
     }

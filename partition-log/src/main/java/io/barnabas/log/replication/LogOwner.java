@@ -22,4 +22,12 @@ record LogOwner(LocalReplica replica, ChangedReplicas.Flag written) implements R
     public long highWatermark() {
         return replica.highWatermark();
     }
+
+    @Override
+    public boolean hasReaders() {
+        // Each replica compacts its own log.
+        return replica.election().local()
+                || replica.config().compaction().enabled()
+                || replica.reads().hasServedAsFollower();
+    }
 }

@@ -168,6 +168,9 @@ final class LogWriter implements DiskLog {
                 fail(error);
             }
         });
+        if (setting.flushMode() == FlushMode.SYNC) {
+            evictUnlessRead();
+        }
         for (LogOperation operation : operations) {
             switch (operation) {
                 case LogOperation.Truncate cut -> cut.done().complete(null);
@@ -225,6 +228,14 @@ final class LogWriter implements DiskLog {
             }
             return true;
         });
+        evictUnlessRead();
+    }
+
+    /** Leaves the page cache to the logs that are read. With three replicas those are a third of all that a node writes. */
+    private void evictUnlessRead() {
+        if (!owner.hasReaders()) {
+            segments.evictFlushed();
+        }
     }
 
     private void failUnlessClosed(Exception cause) {

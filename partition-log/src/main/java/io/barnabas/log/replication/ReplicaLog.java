@@ -102,6 +102,9 @@ final class ReplicaLog implements Closeable {
 
         /** The replica's high watermark. */
         long highWatermark();
+
+        /** Whether anything reads the records soon after they are written, so that they should stay in the page cache. */
+        boolean hasReaders();
     }
 
     private ReplicaLog(

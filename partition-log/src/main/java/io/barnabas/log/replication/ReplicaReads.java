@@ -34,6 +34,8 @@ final class ReplicaReads {
     private final ReplicaEnvironment environment;
     private final Set<Watcher> watchers = ConcurrentHashMap.newKeySet();
 
+    private volatile boolean hasServedAsFollower;
+
     // The offsets at the last call of offsetsMoved.
     private long knownStart = -1;
     private long knownHighWatermark = -1;
@@ -90,6 +92,9 @@ final class ReplicaReads {
 
     /** See {@link PartitionReplica#readAsync}. */
     CompletableFuture<ReadOutcome> readAsync(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
+        if (!hasServedAsFollower && !replica.leads()) {
+            hasServedAsFollower = true;
+        }
         ReadOutcome outcome = readWithoutDisk(offset, maxBytes, atLeastOne, isolation);
         if (outcome != null) {
             return CompletableFuture.completedFuture(outcome);
@@ -106,6 +111,11 @@ final class ReplicaReads {
             return CompletableFuture.completedFuture(
                     new ReadOutcome.Loading(replica.offsets(), "too many reads wait for " + directory.get()));
         }
+    }
+
+    /** Whether a consumer has fetched from this replica since the start while it did not lead, as those in its rack do. */
+    boolean hasServedAsFollower() {
+        return hasServedAsFollower;
     }
 
     /** Answers a read from what is known in memory; returns null when that is not enough. */

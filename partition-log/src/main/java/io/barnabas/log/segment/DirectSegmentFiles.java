@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The file system of this machine, by {@link Files}. */
-record DirectSegmentFiles(OpenSegments openSegments) implements SegmentFiles {
+record DirectSegmentFiles(OpenSegments openSegments, boolean evicts) implements SegmentFiles {
 
-    static final SegmentFiles INSTANCE = new DirectSegmentFiles(OpenSegments.UNLIMITED);
+    static final SegmentFiles INSTANCE = new DirectSegmentFiles(OpenSegments.UNLIMITED, true);
 
     @Override
     public void createDirectory(Path directory) throws IOException {
@@ -54,6 +54,13 @@ record DirectSegmentFiles(OpenSegments openSegments) implements SegmentFiles {
         } catch (IOException | UnsupportedOperationException e) {
             // The file system has no direct I/O.
             return cached;
+        }
+    }
+
+    @Override
+    public void evict(Path file, long bytes) {
+        if (evicts) {
+            FileAdvice.dontNeed(file, bytes);
         }
     }
 

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Segment {
 
+    /** The bytes that {@link #evict} leaves for consumers that come with the leadership, and the least that it removes. */
+    private static final long CACHED_TAIL_BYTES = 1 << 20;
+
     private final long baseOffset;
     private final SegmentFile file;
     private final IndexSink index;
@@ -35,6 +38,9 @@ final class Segment {
 
     /** The position below which this process has no unsynced writes. */
     private long syncedSize;
+
+    /** The position below which the file was {@linkplain #evict evicted} from the page cache. */
+    private volatile long evictedSize;
 
     private long firstTimestamp = -1;
     private boolean ragged;
@@ -233,6 +239,15 @@ final class Segment {
         syncedSize = size;
     }
 
+    /** Removes the synced batches from the page cache, except for the newest. Takes turns with {@link #flush}. */
+    void evict() {
+        long size = syncedSize - CACHED_TAIL_BYTES;
+        if (size - evictedSize >= CACHED_TAIL_BYTES) {
+            evictedSize = size;
+            file.evict(size);
+        }
+    }
+
     /** Truncates the segment to a shorter extent, for good when this returns. The caller truncates the index. */
     void truncateTo(Extent shorter) throws IOException {
         extent = shorter;
@@ -240,6 +255,7 @@ final class Segment {
         tail.truncate(shorter.nextOffset());
         file.truncate(shorter.size());
         fileSize = shorter.size();
+        evictedSize = Math.min(evictedSize, shorter.size());
         ragged = false;
         entries.truncate(shorter);
         sync();
@@ -362,7 +378,10 @@ final class Segment {
     FileSlice recentSlice(long offset, long upperOffset, int maxBytes, boolean atLeastOne) {
         TailPositions.Range known =
                 tail.range(offset, Math.min(upperOffset, extent.nextOffset()), maxBytes, atLeastOne);
-        return known != null && known.isRecent(System.nanoTime()) && file.retainIfOpen()
+        return known != null
+                        && known.isRecent(System.nanoTime())
+                        && known.position() >= evictedSize
+                        && file.retainIfOpen()
                 ? new FileSlice(file, known.position(), known.sizeInBytes())
                 : null;
     }

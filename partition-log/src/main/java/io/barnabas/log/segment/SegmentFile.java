@@ -12,7 +12,6 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -282,9 +281,9 @@ final class SegmentFile {
     }
 
     /**
-     * Writes all the bytes at {@code position}. Large writes pass through a buffer outside the heap that is used again; the
-     * JDK would allocate and zero new ones for most writes of several buffers. Small ones do not, since thousands of replicas
-     * may write their small files at the same time.
+     * Writes all the bytes at {@code position}. They pass through a buffer outside the heap that is used again; the JDK
+     * would allocate and zero new ones for most writes of several buffers. Small writes of virtual threads do not, since
+     * thousands of replicas may write their small files at the same time.
      */
     void write(ByteBuffer[] bytes, long position) throws IOException {
         pin();
@@ -297,8 +296,11 @@ final class SegmentFile {
     }
 
     private void write(ByteBuffer[] bytes, long position, FileChannel to) throws IOException {
-        int size = Stream.of(bytes).mapToInt(ByteBuffer::remaining).sum();
-        ByteBuffer staging = size <= SMALL
+        int size = 0;
+        for (ByteBuffer part : bytes) {
+            size += part.remaining();
+        }
+        ByteBuffer staging = size <= SMALL && Thread.currentThread().isVirtual()
                 ? ByteBuffer.allocate(size)
                 : Objects.requireNonNullElseGet(STAGING.poll(), () -> ByteBuffer.allocateDirect(STAGING_BYTES));
         try {
@@ -306,7 +308,8 @@ final class SegmentFile {
             for (ByteBuffer part : bytes) {
                 while (part.hasRemaining()) {
                     int length = Math.min(part.remaining(), staging.remaining());
-                    staging.put(part.slice(part.position(), length));
+                    staging.put(staging.position(), part, part.position(), length);
+                    staging.position(staging.position() + length);
                     part.position(part.position() + length);
                     if (!staging.hasRemaining()) {
                         writeOut(staging, to);
@@ -378,6 +381,11 @@ final class SegmentFile {
         boolean stayedOpen = !closedUnsynced;
         closedUnsynced = false;
         return stayedOpen;
+    }
+
+    /** As {@link SegmentFiles#evict}. */
+    void evict(long bytes) {
+        files.evict(path, bytes);
     }
 
     /** Notes that written bytes may be lost; every later sync fails with the exception that is returned. */

@@ -17,9 +17,13 @@ public interface SegmentFiles {
         return DirectSegmentFiles.INSTANCE;
     }
 
-    /** The file system of this machine, with a limit for the number of open segment files. */
-    static SegmentFiles direct(int openSegments) {
-        return new DirectSegmentFiles(new OpenSegments(openSegments));
+    /**
+     * The file system of this machine, with a limit for the number of open segment files.
+     *
+     * @param evicts whether {@link #evict} has an effect
+     */
+    static SegmentFiles direct(int openSegments, boolean evicts) {
+        return new DirectSegmentFiles(new OpenSegments(openSegments), evicts);
     }
 
     /** The limit of open segment files, which all logs on this file system share. */
@@ -61,6 +65,9 @@ public interface SegmentFiles {
     default FileChannel openUncached(Path file, int blockBytes) throws IOException {
         return open(file);
     }
+
+    /** Removes the first bytes of a file from the page cache, if the system can. They must be synced. */
+    default void evict(Path file, long bytes) {}
 
     /** When a file was created, in milliseconds since 1970, as well as the file system knows. */
     long createdMs(Path file) throws IOException;

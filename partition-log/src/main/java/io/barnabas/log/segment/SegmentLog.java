@@ -216,6 +216,11 @@ public final class SegmentLog implements Compactable, Closeable {
         return end;
     }
 
+    /** Removes most of the flushed batches from the page cache, for a log that has no readers. Reads still find them. */
+    public synchronized void evictFlushed() {
+        segments.all().forEach(Segment::evict);
+    }
+
     /**
      * Truncates the log: removes the batches that reach to {@code offset} or above, for good when this returns.
      *

@@ -376,6 +376,11 @@ final class JournalSimulation {
             public void wake() {}
 
             @Override
+            public boolean hasReaders() {
+                return false;
+            }
+
+            @Override
             public void failed(String reason, Throwable cause) {
                 assertThat(disk.isLost()).as(reason).isTrue();
             }

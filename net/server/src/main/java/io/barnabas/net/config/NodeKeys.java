@@ -213,6 +213,11 @@ public final class NodeKeys {
             fsync of the journal makes the small batches of all partitions durable. A larger one needs fewer checkpoints, and
             takes longer to replay after a crash. With 0 no journal is written, and each partition syncs its own segment;
             journal/ may then be deleted after a clean stop.""");
+    public static final Setting<Boolean> LOG_FOLLOWER_EVICT =
+            STORAGE.add("log.follower.cache.evict", bool(), true, """
+            Whether followers remove synced records from the page cache, which leaves it to the leaders' records. They keep the
+            newest megabyte, and all records of compacted topics and of replicas that consumers fetch from. After a change of
+            the leader, a consumer that is further behind reads from the disk. Only on Linux.""");
     public static final Setting<Long> LOG_INDEX_CACHE_BYTES =
             STORAGE.add("log.index.cache.bytes", longInteger(1 << 20), 32 << 20, """
             Memory for the index of all partitions: blocks that were read, and entries that are not in a file yet.""");

@@ -351,7 +351,9 @@ public final class Node implements AutoCloseable {
                 configAt(quorum.image()).host(storage, new QuorumLogStarts(quorum)),
                 config.log().retentionCheck().toMillis(),
                 config.log().scrub(),
-                SegmentFiles.direct(FileNeeds.openSegments()),
+                SegmentFiles.direct(
+                        FileNeeds.openSegments(),
+                        NodeKeys.LOG_FOLLOWER_EVICT.in(config.broker().explicit())),
                 this::directoryFailed,
                 memory.unpacking(),
                 directories.metadata().logFeatures()));
