@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.PartitionReplica.Acks;
-import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.ForwardingFiles;
 import io.barnabas.log.segment.SegmentFiles;
@@ -40,35 +39,28 @@ class SlowLeaderDiskTest {
     };
 
     @Test
-    void leadersStayWhileTheQueueOfTheDiskMovesAndResignWhenItStops() throws Exception {
+    void aLeaderResignsThoughItsDiskStillWritesOtherLogsSlowly() throws Exception {
         try (LocalHosts hosts =
                 new LocalHosts(directory, 3, FlushMode.SYNC, id -> id == 1 ? slow : SegmentFiles.direct())) {
             try {
-                List<PartitionReplica> leaders = IntStream.range(0, 12)
+                List<PartitionReplica> leaders = IntStream.range(0, 16)
                         .mapToObj(number -> hosts.leader(hosts.create("t" + number, LogConfig.DEFAULT)))
                         .toList();
-                List<Leadership> elected = leaderships(leaders);
-                assertThat(elected).allMatch(leadership -> leadership.leader() == 1);
+                assertThat(leaders).allMatch(leader -> leader.leadership().leader() == 1);
                 leaders.forEach(leader -> assertThat(leader.append(Batches.of("v"), Acks.MAJORITY))
                         .succeedsWithin(DEADLINE)
                         .isInstanceOf(AppendOutcome.Appended.class));
 
-                // Together longer than the 3 s after which a disk counts as hung.
-                for (int file = 0; file < 10; file++) {
-                    creations.release();
-                    Thread.sleep(400);
-                }
-                assertThat(leaderships(leaders)).isEqualTo(elected);
-
-                await().atMost(DEADLINE)
-                        .until(() -> !leaders.getLast().leadership().local());
+                // The last log's turn would come after 15 s.
+                await().atMost(Duration.ofSeconds(12))
+                        .pollInterval(Duration.ofSeconds(1))
+                        .until(() -> {
+                            creations.release();
+                            return !leaders.getLast().leadership().local();
+                        });
             } finally {
                 creations.release(1_000);
             }
         }
-    }
-
-    private static List<Leadership> leaderships(List<PartitionReplica> replicas) {
-        return replicas.stream().map(PartitionReplica::leadership).toList();
     }
 }

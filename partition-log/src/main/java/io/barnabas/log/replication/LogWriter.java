@@ -61,7 +61,7 @@ final class LogWriter implements DiskLog {
         queueTurns = turns;
     }
 
-    /** A number that changes while the log waits for a disk that writes other logs ahead of it. */
+    /** The number of logs whose turn has come in the queue in which this one waits; -1 when it waits in none. */
     long queueTurns() {
         return queueTurns.getAsLong();
     }

@@ -31,11 +31,20 @@ class DiskWatchTest {
     }
 
     @Test
-    void aLogThatWaitsInAQueueStandsStillOnlyWhenTheQueueDoes() {
-        for (int turn = 0; turn <= 10; turn++) {
-            assertThat(watch.standsStill(5, 9, turn, turn * SECOND)).isFalse();
+    void aLogWaitsInAQueueThatMovesQuicklyUntilThatStops() {
+        for (int second = 0; second <= 10; second++) {
+            assertThat(watch.standsStill(5, 9, 1_000 * second, second * SECOND)).isFalse();
         }
-        assertThat(watch.standsStill(5, 9, 10, 13 * SECOND)).isFalse();
-        assertThat(watch.standsStill(5, 9, 10, 13 * SECOND + 1)).isTrue();
+        assertThat(watch.standsStill(5, 9, 10_000, 13 * SECOND)).isFalse();
+        assertThat(watch.standsStill(5, 9, 10_000, 13 * SECOND + 1)).isTrue();
+    }
+
+    @Test
+    void aQueueThatMovesSlowlyExcusesNoWait() {
+        for (int second = 0; second <= 3; second++) {
+            assertThat(watch.standsStill(5, 9, 5_000 + 100 * second, second * SECOND))
+                    .isFalse();
+        }
+        assertThat(watch.standsStill(5, 9, 5_400, 4 * SECOND)).isTrue();
     }
 }
