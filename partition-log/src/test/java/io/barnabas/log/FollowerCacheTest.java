@@ -7,6 +7,7 @@ import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.ForwardingFiles;
 import io.barnabas.log.segment.SegmentFiles;
+import io.barnabas.log.upkeep.KeptReplica;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,6 +73,19 @@ class FollowerCacheTest {
         await().atMost(DEADLINE).until(() -> evicted.containsKey(3));
         hosts.close();
         assertThat(evicted).containsOnlyKeys(3);
+    }
+
+    @Test
+    void aFollowerEvictsWhatTheScrubberHasRead() {
+        UUID partition = hosts.create("t", LogConfig.DEFAULT);
+        write(partition, 200_000, 12);
+        await().atMost(DEADLINE).until(() -> evicted.size() == 2);
+        evicted.clear();
+
+        ((KeptReplica) replica(1, partition)).scrub().runNow();
+        ((KeptReplica) replica(2, partition)).scrub().runNow();
+
+        assertThat(evicted).containsOnlyKeys(2);
     }
 
     @Test

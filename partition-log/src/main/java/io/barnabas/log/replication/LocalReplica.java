@@ -375,6 +375,12 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     }
 
     @Override
+    public boolean hasReaders() {
+        // Each replica compacts its own log.
+        return election().local() || config.compaction().enabled() || reads.hasServedAsFollower();
+    }
+
+    @Override
     public void sync() {
         Optional.ofNullable(servedLog()).ifPresent(ReplicaLog::sync);
     }

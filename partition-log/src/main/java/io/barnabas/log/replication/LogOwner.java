@@ -25,9 +25,6 @@ record LogOwner(LocalReplica replica, ChangedReplicas.Flag written) implements R
 
     @Override
     public boolean hasReaders() {
-        // Each replica compacts its own log.
-        return replica.election().local()
-                || replica.config().compaction().enabled()
-                || replica.reads().hasServedAsFollower();
+        return replica.hasReaders();
     }
 }

@@ -248,6 +248,14 @@ final class Segment {
         }
     }
 
+    /** As {@link #evict}, also for batches that were evicted before and may have been read since. */
+    void evictAgain() {
+        evict();
+        if (evictedSize > 0) {
+            file.evict(evictedSize);
+        }
+    }
+
     /** Truncates the segment to a shorter extent, for good when this returns. The caller truncates the index. */
     void truncateTo(Extent shorter) throws IOException {
         extent = shorter;

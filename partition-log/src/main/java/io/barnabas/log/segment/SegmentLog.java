@@ -221,6 +221,11 @@ public final class SegmentLog implements Compactable, Closeable {
         segments.all().forEach(Segment::evict);
     }
 
+    /** As {@link #evictFlushed}, after a read has brought evicted batches back. */
+    public synchronized void evictAgain() {
+        segments.all().forEach(Segment::evictAgain);
+    }
+
     /**
      * Truncates the log: removes the batches that reach to {@code offset} or above, for good when this returns.
      *

@@ -21,6 +21,9 @@ public interface KeptReplica {
     /** Whether the replica leads and serves clients. */
     boolean leads();
 
+    /** Whether anything but the scrubber reads the records, so that they should stay in the page cache. */
+    boolean hasReaders();
+
     /** The log's bounds. */
     Offsets offsets();
 

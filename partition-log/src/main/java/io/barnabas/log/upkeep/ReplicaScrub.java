@@ -18,6 +18,7 @@ public final class ReplicaScrub {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaScrub.class);
     private static final long UNKNOWN = -1;
+    private static final long EVICT_EVERY_BYTES = 32 << 20;
 
     private final KeptReplica replica;
     private final SegmentFiles files;
@@ -98,10 +99,21 @@ public final class ReplicaScrub {
 
     private boolean verify(SegmentLog open, LongPredicate goOn) throws IOException {
         bytes = 0;
-        return open.verify(replica.offsets().highWatermark(), read -> {
+        boolean isComplete = open.verify(replica.offsets().highWatermark(), read -> {
             bytes += read;
+            if (bytes % EVICT_EVERY_BYTES < read) {
+                evictUnlessRead(open);
+            }
             return isServed(open) && goOn.test(read);
         });
+        evictUnlessRead(open);
+        return isComplete;
+    }
+
+    private void evictUnlessRead(SegmentLog open) {
+        if (!replica.hasReaders()) {
+            open.evictAgain();
+        }
     }
 
     private void found(long nowMs) {

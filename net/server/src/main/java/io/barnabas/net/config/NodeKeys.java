@@ -216,7 +216,7 @@ public final class NodeKeys {
     public static final Setting<Boolean> LOG_FOLLOWER_EVICT =
             STORAGE.add("log.follower.cache.evict", bool(), true, """
             Whether followers remove synced records from the page cache, which leaves it to the leaders' records. They keep the
-            newest megabyte, and all records of compacted topics and of replicas that consumers fetch from. After a change of
+            last megabyte of each segment, and all records of compacted topics and of replicas that consumers fetch from. After a change of
             the leader, a consumer that is further behind reads from the disk. Only on Linux.""");
     public static final Setting<Long> LOG_INDEX_CACHE_BYTES =
             STORAGE.add("log.index.cache.bytes", longInteger(1 << 20), 32 << 20, """
@@ -233,7 +233,7 @@ public final class NodeKeys {
             Interval at which leaders look for segments to delete by retention.ms and retention.bytes.""");
     public static final Setting<Long> LOG_SCRUB_BYTES_PER_SECOND =
             STORAGE.add("log.scrub.bytes.per.second", longInteger(0), 8 << 20, """
-            Rate at which closed segments are read in the background to find damaged data, for all replicas together; 0 to not
+            Rate at which segments are read in the background to find damaged data, for all replicas together; 0 to not
             read them.""");
     public static final Setting<Integer> LOG_SCRUB_INTERVAL_HOURS =
             STORAGE.add("log.scrub.interval.hours", integer(1), 168, """
