@@ -1,5 +1,7 @@
 package io.barnabas.chaos.run;
 
+import io.barnabas.chaos.rules.check.InjectedFaults;
+import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.Unavailability;
 import io.barnabas.chaos.rules.plan.Plan;
 import io.barnabas.chaos.rules.plan.Step;
@@ -30,6 +32,7 @@ final class Campaign {
     private final Recorder recorder;
     private final LiveFigures figures;
     private final Commentary commentary;
+    private final InjectedFaults faults;
     private final long beginNs = System.nanoTime();
     private long nextProgressNs = beginNs + PROGRESS_NS;
     private boolean recovered = true;
@@ -47,6 +50,7 @@ final class Campaign {
         this.recorder = recorder;
         this.figures = figures;
         this.commentary = commentary;
+        this.faults = new InjectedFaults(plan);
     }
 
     /**
@@ -56,15 +60,23 @@ final class Campaign {
      */
     boolean run() {
         follow();
+        commentary.note(faults.scenariosWithoutFault().stream()
+                .map(scenario -> "no fault was injected in " + scenario)
+                .toList());
         healAll();
         recorder.turnBegins("");
         waitUntil(System.nanoTime() + CALM_NS);
         return recovered;
     }
 
+    /** Returns the result of the check that {@link #run} has injected a fault. */
+    Judgement judgement() {
+        return faults.judgement();
+    }
+
     /**
      * Executes the steps. When the cluster or a command is slow, the later steps of the scenario are postponed, so that
-     * faults keep their durations. A fault that would begin after the end of its turn is skipped.
+     * faults keep their durations. A fault that would begin after the end of its turn is skipped, unless none has been injected yet.
      */
     private void follow() {
         long shiftedNs = beginNs;
@@ -75,7 +87,7 @@ final class Campaign {
                 scenario = begin.scenario();
                 shiftedNs = beginNs;
             }
-            if (isVoid(step)) {
+            if (skips(step)) {
                 continue;
             }
             waitUntil(shiftedNs + step.at().toNanos());
@@ -83,15 +95,16 @@ final class Campaign {
             switch (step) {
                 case Step.Begin begin -> {
                     if (begin.expectsService() && !serves()) {
+                        faults.missed(begin, "the cluster did not serve");
                         return;
                     }
                     shiftedNs = System.nanoTime() - step.at().toNanos();
-                    if (!isVoid(begin)) {
+                    if (!skips(begin)) {
                         if (!begin.scenario().equals(turn)) {
                             turn = begin.scenario();
                             recorder.turnBegins(turn);
                         }
-                        commentary.say(begin.scenario() + ": " + nemesis.begin(begin.fault(), begin.what()));
+                        inject(begin);
                     }
                 }
                 case Step.Heal heal -> {
@@ -104,11 +117,26 @@ final class Campaign {
         }
     }
 
-    /** Returns whether a step would begin a fault after its turn, or heal one that never began. */
-    private boolean isVoid(Step step) {
+    private void inject(Step.Begin begin) {
+        Nemesis.Attempt attempt = nemesis.begin(begin.fault(), begin.what());
+        commentary.say(begin.scenario() + ": " + attempt.description());
+        if (attempt.isInjected()) {
+            faults.injected(begin);
+        } else {
+            faults.missed(begin, attempt.description());
+        }
+    }
+
+    /** Returns whether a step would begin a fault too late, which is recorded, or heal one that never began. */
+    private boolean skips(Step step) {
         return switch (step) {
-            case Step.Begin begin ->
-                System.nanoTime() - beginNs >= begin.until().toNanos();
+            case Step.Begin begin -> {
+                boolean isTooLate = faults.isTooLate(begin, Duration.ofNanos(System.nanoTime() - beginNs));
+                if (isTooLate) {
+                    faults.missed(begin, "its turn ended while the cluster recovered; raise --duration");
+                }
+                yield isTooLate;
+            }
             case Step.Heal heal -> !nemesis.isActive(heal.fault());
         };
     }

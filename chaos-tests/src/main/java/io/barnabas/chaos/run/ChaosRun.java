@@ -269,7 +269,9 @@ public final class ChaosRun {
             Moves moves = new Moves(cluster, victims);
             Nemesis nemesis = new Nemesis(cluster, recorder, victims, moves, trial);
             workloads.forEach(Workload::start);
-            recovered = new Campaign(plan, nemesis, victims, recorder, figures, commentary).run();
+            Campaign campaign = new Campaign(plan, nemesis, victims, recorder, figures, commentary);
+            recovered = campaign.run();
+            judgements.add(campaign.judgement());
             moves.lostJournals().ifPresent(judgements::add);
             if (cluster.hasEarlierRelease()) {
                 UpgradeFinish finish = new UpgradeFinish(cluster, victims, nemesis, commentary);

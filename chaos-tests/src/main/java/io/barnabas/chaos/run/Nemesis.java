@@ -52,16 +52,22 @@ final class Nemesis {
     private record Active(long recorded, Set<Integer> nodes, boolean process, Runnable healing) {}
 
     /**
+     * The result of an attempt to inject a fault.
+     *
+     * @param description what was done, or why nothing was
+     */
+    record Attempt(boolean isInjected, String description) {}
+
+    /**
      * Injects a fault.
      *
      * @param number its number in the plan
-     * @return a description of what was done
      */
-    String begin(long number, Fault fault) {
+    Attempt begin(long number, Fault fault) {
         boolean process = endangers(fault);
         Victims.Found found = victims.find(fault.victim(), process ? unwell() : Set.of());
         if (found.nodes().isEmpty()) {
-            return "no " + fault.kind() + ": " + found.why();
+            return new Attempt(false, "no " + fault.kind() + ": " + found.why());
         }
         Set<Integer> nodes = new TreeSet<>(found.nodes());
         List<String> targets = new ArrayList<>();
@@ -71,6 +77,7 @@ final class Nemesis {
         }
         List<String> details = details(fault, found.nodes().getFirst());
         targets.addAll(details);
+        String description = fault.kind() + " of " + String.join(", ", targets);
         // The fault is recorded before it is injected, so that none of its effects precedes it in the journal.
         long recorded = recorder.faultBegins(fault.kind(), targets);
         try {
@@ -78,9 +85,9 @@ final class Nemesis {
         } catch (HostCommandException e) {
             // An admin command may fail while the cluster is degraded. The fault then counts as not injected.
             recorder.faultEnds(recorded);
-            return fault.kind() + " of " + String.join(", ", targets) + " could not be: " + e.getMessage();
+            return new Attempt(false, description + " could not be injected: " + e.getMessage());
         }
-        return fault.kind() + " of " + String.join(", ", targets);
+        return new Attempt(true, description);
     }
 
     /** Returns whether a fault affects a node's process or disk. A node has at most one such fault at a time. */

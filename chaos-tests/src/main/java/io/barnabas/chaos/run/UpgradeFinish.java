@@ -66,7 +66,8 @@ final class UpgradeFinish {
 
         Victim all = new Victim.Everyone();
         commentary.say("upgrade: "
-                + nemesis.begin(CRASH, cluster.hasBlockDisks() ? new Fault.PowerLoss(all, draw) : new Fault.Kill(all)));
+                + nemesis.begin(CRASH, cluster.hasBlockDisks() ? new Fault.PowerLoss(all, draw) : new Fault.Kill(all))
+                        .description());
         await(() -> nemesis.heal(CRASH));
         awaitService();
     }

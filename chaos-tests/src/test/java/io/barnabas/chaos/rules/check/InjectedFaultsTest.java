@@ -1,0 +1,69 @@
+package io.barnabas.chaos.rules.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.chaos.rules.plan.Fault;
+import io.barnabas.chaos.rules.plan.Plan;
+import io.barnabas.chaos.rules.plan.Step;
+import io.barnabas.chaos.rules.plan.Victim;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class InjectedFaultsTest {
+
+    private static final Duration LENGTH = Duration.ofSeconds(42);
+    private static final Step.Begin FIRST = begin(1, "reassign", 2, 22);
+    private static final Step.Begin SECOND = begin(2, "kill-each", 22, 42);
+
+    private final InjectedFaults faults =
+            new InjectedFaults(new Plan(List.of(FIRST, SECOND), LENGTH, List.of("reassign", "kill-each"), List.of()));
+
+    private static Step.Begin begin(long number, String scenario, int atSeconds, int untilSeconds) {
+        Fault fault = new Fault.Kill(new Victim.Node(1));
+        return new Step.Begin(
+                Duration.ofSeconds(atSeconds), number, scenario, fault, Duration.ofSeconds(untilSeconds), true);
+    }
+
+    @Test
+    void aRunWithoutAnInjectedFaultIsUndecidedAndSaysWhy() {
+        faults.missed(FIRST, "the command timed out");
+
+        assertThat(faults.judgement().passed()).isFalse();
+        assertThat(faults.judgement().broken()).isZero();
+        assertThat(faults.judgement().undecided())
+                .singleElement()
+                .asString()
+                .contains(
+                        "reassign (the command timed out)", "kill-each (the run ended before its turn)", "--duration");
+    }
+
+    @Test
+    void oneFaultSufficesAndAScenarioWithoutOneIsNamed() {
+        faults.missed(FIRST, "the command timed out");
+        faults.injected(SECOND);
+
+        assertThat(faults.judgement().passed()).isTrue();
+        assertThat(faults.scenariosWithoutFault()).containsExactly("reassign (the command timed out)");
+    }
+
+    @Test
+    void noFaultIsTooLateUntilOneHasBeenInjected() {
+        assertThat(faults.isTooLate(FIRST, LENGTH)).isFalse();
+        faults.missed(FIRST, "the command timed out");
+        assertThat(faults.isTooLate(SECOND, LENGTH)).isFalse();
+
+        faults.injected(FIRST);
+
+        assertThat(faults.isTooLate(SECOND, LENGTH)).isTrue();
+        assertThat(faults.isTooLate(SECOND, LENGTH.minusMillis(1))).isFalse();
+    }
+
+    @Test
+    void aPlanWithoutFaultsPassesAndItsScenarioIsNamed() {
+        InjectedFaults none = new InjectedFaults(new Plan(List.of(), LENGTH, List.of("freeze"), List.of()));
+
+        assertThat(none.judgement().passed()).isTrue();
+        assertThat(none.scenariosWithoutFault()).singleElement().asString().startsWith("freeze (its turn is too short");
+    }
+}
