@@ -41,8 +41,27 @@ public record Scenario(
     @FunctionalInterface
     public interface Source {
 
-        /** @param turn the number of earlier draws of this scenario in the run */
+        /** @param turn a counter that rises by one with each fault of this scenario, from a start below {@link #kinds} */
         Fault next(SplittableRandom random, Powers powers, int turn);
+
+        /** Returns the number of kinds of faults that alternate, and that a long enough run must all have. */
+        default int kinds() {
+            return 1;
+        }
+    }
+
+    /** A source that uses several sources in rotation. */
+    record Rotation(List<Source> sources) implements Source {
+
+        @Override
+        public Fault next(SplittableRandom random, Powers powers, int turn) {
+            return sources.get(turn % kinds()).next(random, powers, turn);
+        }
+
+        @Override
+        public int kinds() {
+            return sources.size();
+        }
     }
 
     /** Returns whether the scenario is possible in a cluster. */

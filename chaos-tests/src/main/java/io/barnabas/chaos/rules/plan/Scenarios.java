@@ -77,7 +77,7 @@ public final class Scenarios {
                     "SIGKILL of a node, which loses its journal, or any file or folder of its data, before it starts again",
                     ONE,
                     SHORT,
-                    Scenarios::loseFiles),
+                    new Scenario.Rotation(List.of(Scenarios::loseJournal, Scenarios::loseFiles))),
             new Scenario(
                     "bucket",
                     "topics are tiered behind a faulty proxy; leaders die during uploads, the bucket goes away,"
@@ -310,10 +310,12 @@ public final class Scenarios {
         return Duration.ofMillis(random.nextBoolean() ? random.nextInt(100, 500) : random.nextInt(500, 3_000));
     }
 
+    private static Fault loseJournal(SplittableRandom random, Powers powers, int turn) {
+        return new Fault.LoseJournal(anyone(random, powers), random.nextInt(DRAWS));
+    }
+
     private static Fault loseFiles(SplittableRandom random, Powers powers, int turn) {
-        Victim victim = anyone(random, powers);
-        int draw = random.nextInt(DRAWS);
-        return turn % 3 == 0 ? new Fault.LoseJournal(victim, draw) : new Fault.LoseFiles(victim, draw);
+        return new Fault.LoseFiles(anyone(random, powers), random.nextInt(DRAWS));
     }
 
     /** Floods are rare and come late, because one takes half a minute, and all that it writes is read back. */

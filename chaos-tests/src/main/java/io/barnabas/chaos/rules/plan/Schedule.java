@@ -1,6 +1,7 @@
 package io.barnabas.chaos.rules.plan;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -15,6 +16,11 @@ public final class Schedule {
 
     /** The shortest slice that a scenario gets when there are several. */
     private static final int LEAST_SLICE_MS = 20_000;
+
+    /** A slice with this much time for each of a scenario's kinds of faults gets them all, even if the run then takes longer. */
+    private static final int SLICE_PER_KIND_MS = 50_000;
+
+    private static final Duration NEVER = ChronoUnit.FOREVER.getDuration();
 
     /** The number of times that a fault is drawn again when, with the active ones, it would impair too many nodes. */
     private static final int REDRAWS = 20;
@@ -87,7 +93,10 @@ public final class Schedule {
         int[] free = new int[scenario.lanes()];
         Arrays.setAll(free, lane -> fromMs + lane * scenario.hold().toMs() / scenario.lanes());
         int most = scenario.mayHit().applyAsInt(powers.nodes());
-        for (int turn = 0; ; turn++) {
+        int kinds = scenario.faults().kinds();
+        int firstTurn = kinds > 1 ? random.nextInt(kinds) : 0;
+        int required = kinds > 1 && toMs - fromMs >= kinds * SLICE_PER_KIND_MS ? kinds : 0;
+        for (int turn = firstTurn; ; turn++) {
             int lane = earliest(free);
             int begin = free[lane];
             int end = begin + scenario.hold().draw(random);
@@ -108,7 +117,7 @@ public final class Schedule {
                         number,
                         scenario.name(),
                         fault,
-                        Duration.ofMillis(toMs),
+                        turn - firstTurn < required ? NEVER : Duration.ofMillis(toMs),
                         expectsService));
                 steps.add(new Step.Heal(Duration.ofMillis(end), number, scenario.borne()));
                 active.add(new Active(end, fault.hits(powers.nodes())));

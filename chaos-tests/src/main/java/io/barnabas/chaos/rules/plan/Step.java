@@ -14,7 +14,7 @@ public sealed interface Step {
      * The start of a fault.
      *
      * @param scenario the scenario of the fault
-     * @param until the end of that scenario's turn
+     * @param until the time from which the fault is skipped, usually the end of that scenario's turn
      * @param expectsService whether the cluster should be available without the impaired nodes, and have recovered from
      *     all other faults
      */

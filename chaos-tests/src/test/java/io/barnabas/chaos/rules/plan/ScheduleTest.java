@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,38 @@ class ScheduleTest {
 
             assertThat(plan.scenarios()).hasSize(2).contains("lose-files");
         }
+    }
+
+    private static List<Step.Begin> lossesOfFiles(Duration duration, long seed) {
+        List<Scenario> scenario = List.of(Scenarios.named("lose-files").orElseThrow());
+        return Schedule.of(scenario, new Powers(3, EVERYTHING), duration, seed).steps().stream()
+                .filter(Step.Begin.class::isInstance)
+                .map(Step.Begin.class::cast)
+                .toList();
+    }
+
+    @Test
+    void twoMinutesOfLoseFilesHaveBothKindsHoweverLongRecoveryTakes() {
+        long first = firstSeed();
+        for (long seed = first; seed < first + SEEDS; seed++) {
+            assertThat(lossesOfFiles(Duration.ofMinutes(2), seed))
+                    .filteredOn(begin -> begin.until().compareTo(LONG) > 0)
+                    .<Class<?>>map(begin -> begin.what().getClass())
+                    .containsExactlyInAnyOrder(Fault.LoseJournal.class, Fault.LoseFiles.class);
+        }
+    }
+
+    @Test
+    void aShortRunOfLoseFilesBeginsWithEitherKindAndIsNotExtended() {
+        Duration duration = Duration.ofSeconds(22);
+        List<List<Step.Begin>> runs = LongStream.range(0, 20)
+                .mapToObj(seed -> lossesOfFiles(duration, seed))
+                .toList();
+
+        assertThat(runs)
+                .<Class<?>>map(run -> run.getFirst().what().getClass())
+                .containsOnly(Fault.LoseJournal.class, Fault.LoseFiles.class);
+        assertThat(runs.stream().flatMap(List::stream).map(Step.Begin::until)).containsOnly(duration);
     }
 
     /** While another node is down, wiping a disk may destroy the last replica of a record. */
