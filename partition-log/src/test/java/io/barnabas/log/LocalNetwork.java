@@ -2,6 +2,7 @@ package io.barnabas.log;
 
 import io.barnabas.log.replication.ReplicaNetwork;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /** Connects the hosts of one process. What goes from one to another keeps its order; nodes can be cut off from the rest. */
@@ -16,6 +18,7 @@ final class LocalNetwork {
 
     private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
     private final Set<Integer> cutOff = ConcurrentHashMap.newKeySet();
+    private volatile Duration delay = Duration.ZERO;
 
     ReplicaNetwork of(int id) {
         return new Node(id);
@@ -24,6 +27,11 @@ final class LocalNetwork {
     /** Nothing reaches a node or leaves it from now on, and nobody is told. */
     void cutOff(int id) {
         cutOff.add(id);
+    }
+
+    /** Every frame takes this long from now on. */
+    void delay(Duration each) {
+        delay = each;
     }
 
     /** Connects it again. */
@@ -153,7 +161,13 @@ final class LocalNetwork {
         private void deliver(int to, ByteBuffer frame) {
             Node target = nodes.get(to);
             if (target != null && !cutOff.contains(id) && !cutOff.contains(to)) {
-                target.on(id, () -> target.receiver.received(id, frame, () -> {}));
+                long dueNs = System.nanoTime() + delay.toNanos();
+                target.on(id, () -> {
+                    while (System.nanoTime() - dueNs < 0) {
+                        LockSupport.parkNanos(dueNs - System.nanoTime());
+                    }
+                    target.receiver.received(id, frame, () -> {});
+                });
             }
         }
 

@@ -8,13 +8,24 @@ import java.util.function.IntPredicate;
 /**
  * Decides when a replica without a leader becomes a candidate. The first node in the order of preference does so at once,
  * the others later, so that candidates seldom compete; after a failed election a replica pauses for a random time.
+ *
+ * <p>A new election discards the votes of the one before. So the pause doubles while elections fail: with a fixed one, replicas
+ * whose disks or links are slower than that would never elect a leader.
  */
 final class ElectionBackoff {
 
     private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(150);
 
+    /** The first elections often fail for another reason: the other follower has not missed the leader yet. */
+    private static final int ELECTIONS_AT_FIRST_PAUSE = 2;
+
+    private static final int MOST_DOUBLINGS = 5;
+
     private final int node;
+    /** The elections in which this replica has stood or voted since it last knew a leader. */
+    private int elections;
+
     private long silentSinceNs;
     private long dueNs;
     private boolean hasVoted;
@@ -38,6 +49,21 @@ final class ElectionBackoff {
     /** Notes a vote for another candidate, which needs the time to win and to announce itself (Raft, 5.2). */
     void voted() {
         hasVoted = true;
+        elections++;
+    }
+
+    /** Notes that the replica has become a candidate, after {@link #isDue}. */
+    void stood(long nowNs) {
+        elections++;
+        dueNs = nowNs + randomPause(pauseNs());
+    }
+
+    private long pauseNs() {
+        return PAUSE_NS << Math.clamp(elections - ELECTIONS_AT_FIRST_PAUSE, 0, MOST_DOUBLINGS);
+    }
+
+    private static long randomPause(long leastNs) {
+        return leastNs + ThreadLocalRandom.current().nextLong(leastNs);
     }
 
     /** Lets the replica become a candidate at the next call of {@link #isDue}. */
@@ -56,7 +82,7 @@ final class ElectionBackoff {
     boolean isDue(long nowNs, long electionTimeoutNs, List<Integer> preference, IntPredicate mayStand) {
         if (hasVoted) {
             hasVoted = false;
-            dueNs = nowNs + electionTimeoutNs;
+            dueNs = nowNs + Math.max(electionTimeoutNs, 2 * pauseNs());
         }
         if (dueNs == 0) {
             int before = (int) preference.stream()
@@ -68,12 +94,13 @@ final class ElectionBackoff {
         if (nowNs < dueNs) {
             return false;
         }
-        dueNs = nowNs + PAUSE_NS + ThreadLocalRandom.current().nextLong(PAUSE_NS);
+        dueNs = nowNs + randomPause(PAUSE_NS);
         return true;
     }
 
     /** Resets all delays, as there is a leader. */
     void rest() {
+        elections = 0;
         silentSinceNs = 0;
         dueNs = 0;
         hasVoted = false;

@@ -51,6 +51,9 @@ final class ElectionTimer {
         if (candidacy.isDue(clock.at(nowNs), electionTimeoutNs, replica.preference(), this::mayStand)) {
             clock.step();
             boolean stands = mayWin && driver.members().isVoter(driver.state().self());
+            if (stands) {
+                candidacy.stood(clock.at(nowNs));
+            }
             driver.happen(stands ? new Event.StartElection() : new Event.LeaderSought());
         }
     }

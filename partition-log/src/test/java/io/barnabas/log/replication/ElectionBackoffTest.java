@@ -42,4 +42,40 @@ class ElectionBackoffTest {
         first.rest();
         assertThat(isDue(2)).isTrue();
     }
+
+    @Test
+    void thePauseDoublesWhileElectionsFailAndIsShortAgainAfterALeader() {
+        long nowNs = 1;
+        for (long leastMs : new long[] {150, 150, 300, 600, 1_200, 2_400, 4_800, 4_800}) {
+            nowNs = standAndPause(nowNs, leastMs);
+        }
+        first.rest();
+        standAndPause(nowNs, 150);
+    }
+
+    @Test
+    void aReplicaThatOnlyAsksForTheLeaderKeepsTheShortPause() {
+        for (int ask = 0; ask < 10; ask++) {
+            assertThat(isDue(1 + ask * TimeUnit.MILLISECONDS.toNanos(300))).isTrue();
+        }
+    }
+
+    @Test
+    void aVoterWaitsAsLongAsTheCandidateOfRepeatedElections() {
+        for (int election = 0; election < 7; election++) {
+            first.voted();
+        }
+        assertThat(isDue(1)).isFalse();
+        assertThat(isDue(9 * TIMEOUT)).isFalse();
+        assertThat(isDue(10 * TIMEOUT)).isTrue();
+    }
+
+    /** Returns a time at which the pause is over. */
+    private long standAndPause(long nowNs, long leastMs) {
+        long leastNs = TimeUnit.MILLISECONDS.toNanos(leastMs);
+        assertThat(isDue(nowNs)).isTrue();
+        first.stood(nowNs);
+        assertThat(isDue(nowNs + leastNs - 1)).isFalse();
+        return nowNs + 2 * leastNs;
+    }
 }
