@@ -56,6 +56,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -114,6 +115,16 @@ public final class ClusterClient {
         this.bootstrap = bootstrap;
         this.clientConfig = clientConfig;
         this.expectedUp = true;
+    }
+
+    /** Returns a client with the same login that asks all live nodes first, and so outlasts the loss of any one. */
+    public ClusterClient atAllNodes() {
+        try (Admin admin = admin()) {
+            String all = get(admin.describeCluster().nodes()).stream()
+                    .map(node -> Utils.formatAddress(node.host(), node.port()))
+                    .collect(Collectors.joining(","));
+            return new ClusterClient(all, loginFile().orElse(null));
+        }
     }
 
     public String bootstrap() {

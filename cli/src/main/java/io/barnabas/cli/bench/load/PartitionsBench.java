@@ -58,7 +58,8 @@ public final class PartitionsBench {
             boolean keep) {}
 
     public PartitionsBench(ClusterClient cluster, BenchNodes nodes, Settings settings) {
-        this.cluster = cluster;
+        // The node that is killed may be the only one that the user has named.
+        this.cluster = settings.kill().isPresent() ? cluster.atAllNodes() : cluster;
         this.nodes = nodes;
         this.settings = settings;
     }
