@@ -59,7 +59,8 @@ class WorkloadsTest {
     static final BarnabasExtension NODES = BarnabasExtension.ofNodes(3);
 
     /**
-     * Runs a workload until a number of changes were acknowledged, and it has made each kind of call: it chooses them at random.
+     * Runs a workload until a number of changes were acknowledged. The workload of topics chooses its calls at random, and
+     * runs on until it has made each kind; others make some kinds only when they read back.
      *
      * @param calls the kinds of calls that must have succeeded
      * @param tried a promise that must have been checked
@@ -95,7 +96,7 @@ class WorkloadsTest {
             run(
                     Workloads.named(name, new LoadContext(recorder, NODES.bootstrapServers(), seed)),
                     acknowledgements,
-                    () -> successes.kinds.containsAll(expected));
+                    () -> !name.equals("topics") || successes.kinds.containsAll(expected));
         }
         History history = Journal.of(file);
         Report report = Examination.of(history, Promises.all(GRACE_NS, MAX_STEPS), new Unavailability(UNAVAILABLE_NS));
