@@ -33,8 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SliceEndTest {
 
     private static final int BATCHES = 1_200;
-    /** At each end, the check of an index entry and the headers of the 16 batches that may share it. */
-    private static final int MAX_READS = 2 * 18;
+    private static final int MAX_READS = 20;
 
     @TempDir
     Path temp;
