@@ -94,7 +94,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "Group {{ $labels.consumergroup }} is {{ $value }} records behind, which is more than ten minutes ago"
+          summary: "Group {{ $labels.consumergroup }} is {{ $value }} records behind, and its lag has grown in the last ten minutes"
           description: "'barnabas group lag {{ $labels.consumergroup }}' says why."
       - alert: ProduceIsSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(barnabas_request_duration_seconds_bucket{request="Produce"}[5m]))) > 0.5
