@@ -30,6 +30,7 @@ class ArchitectureTest {
             assembly    | node            | node.data node.settings node.rules api http metrics health backup schema
                         |                 | share transaction kafka storage config client telemetry security.access
                         |                 | security.login security.quota proto raft tls (root) node.recovery balance offsets
+                        |                 | link.report
                         | node.container  | node.data node.settings text
                         | node.recovery   | node.data node.settings health kafka config client security.access raft (root)
                         | node.data       | node.settings config raft (root)
@@ -50,13 +51,14 @@ class ArchitectureTest {
                         | topic           | kafka storage config client (root)
                         | transaction     | kafka proto (root)
             connections | kafka           | config client telemetry security.access security.login security.quota text
-                        |                 | proto frame tls (root) offsets
+                        |                 | proto frame tls (root) offsets link.report
             support     | storage         | config (root)
                         | offsets         | (root)
                         | config          | security.login text
                         | client          | text schema.format
                         | manual          |
                         | telemetry       |
+                        | link.report     |
             security    | security.access | (root)
                         | security.login  | tls (root)
                         | security.quota  | (root)

@@ -6,6 +6,7 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.net.client.StorageCondition;
 import io.barnabas.net.config.NodeSettings;
+import io.barnabas.net.link.report.LinkReporters;
 import io.barnabas.net.offsets.OffsetsView;
 import io.barnabas.net.telemetry.ClientReports;
 import java.util.Map;
@@ -65,6 +66,11 @@ public interface Broker {
     /** The view that serves {@code __consumer_offsets}; empty for a broker without a group store. */
     default Optional<OffsetsView> offsetsView() {
         return Optional.empty();
+    }
+
+    /** The services of this node that report on links; none for a broker that runs no links. */
+    default LinkReporters linkReporters() {
+        return new LinkReporters();
     }
 
     /** The node settings that handlers need. */

@@ -18,6 +18,7 @@ import io.barnabas.net.kafka.KafkaListenerConfig;
 import io.barnabas.net.kafka.ListenerSecurity;
 import io.barnabas.net.kafka.PeerRequests;
 import io.barnabas.net.kafka.TopicTraffic;
+import io.barnabas.net.link.report.LinkReporters;
 import io.barnabas.net.metrics.NodeMetrics;
 import io.barnabas.net.node.data.FileNeeds;
 import io.barnabas.net.node.settings.GroupSettingsReader;
@@ -144,6 +145,7 @@ final class ClientParts {
                 new PeerRequests(config.nodeId(), links, clients),
                 new TopicTraffic(),
                 new ClientReports(),
+                new LinkReporters(),
                 host,
                 new StorageConditions(quorum, context.storage(), host),
                 cluster::isCutOff,

@@ -13,6 +13,7 @@ import io.barnabas.net.kafka.BrokerSettings;
 import io.barnabas.net.kafka.Peers;
 import io.barnabas.net.kafka.TopicTraffic;
 import io.barnabas.net.kafka.Transactions;
+import io.barnabas.net.link.report.LinkReporters;
 import io.barnabas.net.offsets.OffsetsView;
 import io.barnabas.net.telemetry.ClientReports;
 import java.util.Map;
@@ -30,6 +31,7 @@ record NodeBroker(
         Peers peers,
         TopicTraffic traffic,
         ClientReports reports,
+        LinkReporters linkReporters,
         PartitionHost partitions,
         StorageConditions storageConditions,
         BooleanSupplier cutOff,

@@ -1,0 +1,39 @@
+package io.barnabas.net.link.report;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+
+/**
+ * A reason why a link does not mirror something. Equal problems of several partitions are shown once, with a list of the
+ * partitions.
+ *
+ * @param text a sentence that says what is wrong
+ * @param advice what to do, with commands in single quotes; may be empty
+ */
+public record LinkProblem(Kind kind, String text, String advice) {
+
+    /** The subject of a problem, for programs and as the label of a metric. */
+    public enum Kind {
+        SOURCE_UNREACHABLE,
+        AUTHENTICATION,
+        AUTHORIZATION,
+        WRONG_CLUSTER,
+        GAP,
+        DIVERGED,
+        TOPIC_RECREATED,
+        TOPIC_DELETED,
+        TOPIC_CONFLICT,
+        OPEN_TRANSACTION,
+        WRITE_FAILED,
+        /** A mirror partition has no leader, or its leader does not answer. */
+        NO_LEADER,
+        /** The source cannot give something, such as passwords. This is a note: the link works. */
+        NOT_MIRRORED,
+        @JsonEnumDefaultValue
+        OTHER;
+
+        /** Whether a link with such a problem is still healthy. */
+        public boolean isNote() {
+            return this == NOT_MIRRORED;
+        }
+    }
+}
