@@ -1,11 +1,11 @@
 package io.barnabas.cli.follow;
 
 import io.barnabas.cli.compare.ClusterReader;
-import io.barnabas.cli.follow.rules.TopicSelection;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Progress;
+import io.barnabas.net.mirror.rules.TopicSelection;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,13 +1,12 @@
-package io.barnabas.cli.follow.rules;
+package io.barnabas.net.mirror.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
-/** The two ways to recognize the original of a copy: by its id, and by its records. */
+/** Recognizes the original of a copy by its id. */
 class OriginTest {
 
     private static final Origin FIRST = Origin.of("old", new Uuid(7, 1));
@@ -29,16 +28,5 @@ class OriginTest {
         assertThat(FIRST.isAnotherTopicThan(FIRST)).isFalse();
         assertThat(FIRST.isAnotherTopicThan(WITHOUT_ID)).isFalse();
         assertThat(WITHOUT_ID.isAnotherTopicThan(FIRST)).isFalse();
-    }
-
-    @Test
-    void onlyCompactionExplainsAMissingRecord() {
-        Map<Long, Long> whole = Map.of(1L, 10L, 2L, 20L, 3L, 30L);
-
-        assertThat(Overlap.firstMismatch(whole, whole, false)).isEmpty();
-        assertThat(Overlap.firstMismatch(whole, Map.of(3L, 30L), false)).contains(1L);
-        assertThat(Overlap.firstMismatch(Map.of(3L, 30L), whole, false)).contains(1L);
-        assertThat(Overlap.firstMismatch(whole, Map.of(3L, 30L), true)).isEmpty();
-        assertThat(Overlap.firstMismatch(whole, Map.of(3L, 31L), true)).contains(3L);
     }
 }
