@@ -16,6 +16,8 @@ import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.Links;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -64,7 +66,8 @@ final class ImageCodec {
             @Tag(12) List<QuotaChange> quotas,
             @Tag(13) List<DelegationToken> tokens,
             @Tag(14) Optional<Balance> balance,
-            @Tag(20) int highestRetiredNodeId) {}
+            @Tag(20) int highestRetiredNodeId,
+            @Tag(21) List<Link> links) {}
 
     /** The stored form of a {@link BalanceState}. */
     record Balance(
@@ -130,7 +133,8 @@ final class ImageCodec {
                 Optional.of(image.balance())
                         .filter(state -> !state.equals(BalanceState.NONE))
                         .map(Balance::of),
-                image.highestRetiredNodeId()));
+                image.highestRetiredNodeId(),
+                List.copyOf(image.links().all())));
     }
 
     static byte[] encode(Snapshot snapshot) {
@@ -161,6 +165,7 @@ final class ImageCodec {
                         coordinators(snapshot))
                 .withSecurity(security(snapshot))
                 .withHighestRetiredNodeId(snapshot.highestRetiredNodeId())
+                .withLinks(Links.of(snapshot.links()))
                 .withBalance(snapshot.balance().map(Balance::state).orElse(BalanceState.NONE));
     }
 

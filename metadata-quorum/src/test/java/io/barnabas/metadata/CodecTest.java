@@ -99,7 +99,8 @@ class CodecTest {
                 List.of(),
                 List.of(),
                 Optional.empty(),
-                0));
+                0,
+                List.of()));
         MetadataImage decoded = ImageCodec.decode(old);
         assertThat(decoded.nodes()).isEqualTo(image.nodes());
         assertThat(decoded.coordinators())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.Outcome;
@@ -27,7 +28,11 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.LinkCheckpoint;
+import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -60,6 +65,18 @@ class GoldenMetadataTest {
             List.of(new Endpoint("PLAINTEXT", "10.0.0.1", 9092), new Endpoint("SSL", "host", 9093));
     private static final AccessRule RULE = new AccessRule(
             new ResourcePattern(ResourceKind.TOPIC, true, "orders."), "User:anna", "10.0.0.0/8", Operation.READ, true);
+    private static final Link LINK = new Link(
+            new UUID(3, 4),
+            "paris",
+            7,
+            new Link.Definition(
+                    new LinkSource("source", List.of("h:1"), Map.of("k", "v")), List.of("^o"), Optional.of(3)),
+            Link.State.FAILED_OVER,
+            9,
+            Map.of(ID, new MirrorTopic("t", 5, List.of(600L, -1L))),
+            new LinkCheckpoint(6, 8, Map.of(ID, 2L), Map.of("groups", 3L)));
+    private static final LinkCommand.CreateLink CREATE_LINK =
+            new LinkCommand.CreateLink(LINK.id(), LINK.name(), LINK.definition(), 9);
     private static final DelegationToken TOKEN =
             new DelegationToken("id", "hash", "User:anna", "User:ben", List.of("User:cleo"), 1, 2, 3);
     private static final QuotaEntity PAYER = new QuotaEntity(Map.of("user", Optional.of("anna")));
@@ -220,6 +237,20 @@ class GoldenMetadataTest {
                         new MetadataCommand.EndMoves(9, List.of(ID), List.of(new UUID(1, 2)), 4),
                         new MetadataCommand.RequestBalance(9, true),
                         new MetadataCommand.EndBalanceRun(2),
+                        CREATE_LINK,
+                        new LinkCommand.CreateReversingLink(CREATE_LINK, LINK.mirrors()),
+                        new LinkCommand.UpdateLink(LINK.ref(), LINK.definition()),
+                        new LinkCommand.SetLinkPaused(LINK.ref(), true, 9),
+                        new LinkCommand.DeleteLink(LINK.ref()),
+                        new LinkCommand.AddMirrorTopic(
+                                LINK.ref(),
+                                new MetadataCommand.CreateTopic(ID, "orders", 2, 3, List.of(), Map.of()),
+                                "t",
+                                true),
+                        new LinkCommand.UpdateMirrorTopic(LINK.ref(), ID, 4, Map.of("a", "1"), List.of("b")),
+                        new LinkCommand.ReleaseMirrorTopics(LINK.ref(), List.of(ID)),
+                        new LinkCommand.CheckpointLink(LINK.ref(), LINK.checkpoint()),
+                        new LinkCommand.FailOverLink(LINK.ref(), Map.of(ID, List.of(600L, -1L)), 9),
                         new MetadataCommand.RaiseFeatureLevel(2))
                 .forEach(command -> commands.put(command.getClass().getSimpleName(), command));
         Stream.of(
@@ -363,6 +394,8 @@ class GoldenMetadataTest {
                 "Image.BalanceState", balanced, ImageCodec.encode(balanced), ImageCodec::decode));
         MetadataImage grown = image().withFeatureLevel(7).withHighestRetiredNodeId(4);
         samples.add(new GoldenBytes.Sample("Image.RetiredNodeId", grown, ImageCodec.encode(grown), ImageCodec::decode));
+        MetadataImage linked = image().withFeatureLevel(8).withLink(LINK);
+        samples.add(new GoldenBytes.Sample("Image.Link", linked, ImageCodec.encode(linked), ImageCodec::decode));
         for (CommandReply reply : List.of(
                 new CommandReply.NodeId(4),
                 new CommandReply.Done(),

@@ -383,6 +383,9 @@ public sealed interface MetadataCommand {
     @Tag(54)
     record EndBalanceRun(@Tag(1) int requests) implements Balancing {}
 
+    /** A command that needs {@link FeatureLevels.Feature#LINKS}; they have a file of their own. */
+    sealed interface Linking extends MetadataCommand permits LinkCommand {}
+
     /** Adds and removes access rules in one step; a rule that is there already, or not there, stays so. */
     @Tag(16)
     record ChangeAccessRules(

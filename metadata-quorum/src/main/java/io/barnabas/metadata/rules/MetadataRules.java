@@ -54,7 +54,8 @@ public final class MetadataRules {
             case MetadataCommand.ReserveNodeId reserve -> NodeIdRules.reserve(image, reserve);
             case MetadataCommand.PrepareOffsetsTopic prepare -> prepareOffsetsTopic(image, prepare);
             case MetadataCommand.CreateTopic create -> createTopic(image, create, index);
-            case MetadataCommand.CreatePartitions create -> createPartitions(image, create, index);
+            case MetadataCommand.CreatePartitions create ->
+                unlessMirrored(image, create.topic(), createPartitions(image, create, index));
             case MetadataCommand.DeleteTopic delete -> deleteTopic(image, delete);
             case MetadataCommand.AlterConfigs alter -> alterConfigs(image, alter);
             case MetadataCommand.LeadersElected elected -> leadersElected(image, elected);
@@ -76,6 +77,7 @@ public final class MetadataRules {
                 DelegationTokenRules.removeExpired(image, remove.nowMs());
             case MetadataCommand.ChangeQuotas change -> changeQuotas(image, change);
             case MetadataCommand.Balancing balancing -> BalanceRules.apply(image, balancing, index);
+            case LinkCommand link -> LinkRules.apply(image, link, index);
         };
         return switch (outcome) {
             // Group records come by the hundred a second, and must not wake the subscribers to the image.
@@ -341,7 +343,7 @@ public final class MetadataRules {
                 Optional.empty());
     }
 
-    private static Outcome createPartitions(MetadataImage image, MetadataCommand.CreatePartitions create, long index) {
+    static Outcome createPartitions(MetadataImage image, MetadataCommand.CreatePartitions create, long index) {
         Optional<TopicInfo> found = image.topic(create.topic());
         if (found.isEmpty()) {
             return refuse(Refusal.UNKNOWN_TOPIC, "topic '" + create.topic() + "' does not exist");
@@ -377,6 +379,17 @@ public final class MetadataRules {
         };
     }
 
+    /** Returns the outcome of a client's change to a topic, unless only the topic's link may make that change. */
+    private static Outcome unlessMirrored(MetadataImage image, String topic, Outcome outcome) {
+        return outcome instanceof Outcome.Changed changed
+                ? MirrorTopicRules.protect(
+                                image,
+                                image.topic(topic).orElseThrow(),
+                                changed.image().topic(topic).orElseThrow())
+                        .orElse(outcome)
+                : outcome;
+    }
+
     private static Outcome deleteTopic(MetadataImage image, MetadataCommand.DeleteTopic delete) {
         return image.topic(delete.topicId())
                 .map(topic -> done(image.withoutTopic(topic)))
@@ -387,8 +400,8 @@ public final class MetadataRules {
         return switch (alter.resource()) {
             case ConfigResource.Topic(String name) ->
                 image.topic(name)
-                        .map(topic -> done(image.withTopic(
-                                new TopicInfo(topic.id(), name, topic.partitions(), altered(topic.configs(), alter)))))
+                        .map(topic -> unlessMirrored(
+                                image, name, done(image.withTopic(topic.withConfigs(alter.set(), alter.unset())))))
                         .orElseGet(() -> refuse(Refusal.UNKNOWN_TOPIC, "topic '" + name + "' does not exist"));
             case ConfigResource.Group group -> done(alterOtherConfigs(image, alter));
             case ConfigResource.Node node -> done(alterOtherConfigs(image, alter));

@@ -40,7 +40,7 @@ public final class RandomCommands {
 
     /** The next command; {@code image} lends it ids, names and epochs that exist. */
     public MetadataCommand next(MetadataImage image) {
-        return switch (random.nextInt(39)) {
+        return switch (random.nextInt(42)) {
             case 0 ->
                 new MetadataCommand.InitClusterAtLevel(
                         random.nextInt(4) == 0 ? text() : CLUSTER, random.nextInt(1, FeatureLevels.NEWEST + 1));
@@ -100,6 +100,7 @@ public final class RandomCommands {
                         random.nextInt(1, 100), movingPartitions(image), movingPartitions(image), random.nextInt(50));
             case 37 -> new MetadataCommand.RequestBalance(random.nextInt(100), random.nextBoolean());
             case 38 -> new MetadataCommand.EndBalanceRun(random.nextInt(2));
+            case 39, 40, 41 -> new RandomLinkCommands(random).next(image);
             case 26 ->
                 new MetadataCommand.ChangeQuotas(List.of(new MetadataCommand.QuotaChange(
                         new QuotaEntity(Map.of("user", maybe(text()), "client-id", maybe(text()))),

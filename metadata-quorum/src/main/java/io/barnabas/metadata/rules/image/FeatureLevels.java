@@ -10,7 +10,7 @@ public final class FeatureLevels {
     public static final String NAME = "barnabas.metadata.version";
 
     public static final int OLDEST = 1;
-    public static final int NEWEST = 7;
+    public static final int NEWEST = 8;
 
     private FeatureLevels() {}
 
@@ -55,7 +55,9 @@ public final class FeatureLevels {
         /** Nodes connect only within one recovery epoch, which earlier releases would ignore. */
         QUORUM_RECOVERY(7, "recovery of the metadata quorum by one command"),
         /** Values in the group store begin with their offset in that topic, which earlier releases cannot read. */
-        OFFSETS_TOPIC(7, "the topic __consumer_offsets");
+        OFFSETS_TOPIC(7, "the topic __consumer_offsets"),
+        /** The metadata has links, and their mirror topics. */
+        LINKS(8, "links that mirror another cluster");
 
         private final int level;
         private final String words;

@@ -34,6 +34,7 @@ import org.pcollections.TreePMap;
  * @param metricNames topic names by the names that metrics give them, in which {@link TopicNames#inMetrics '.' is '_'}
  * @param balance what the balancer remembers
  * @param highestRetiredNodeId the highest node id that was reserved or unregistered; no new node gets it or a lower one
+ * @param links the links by which this cluster mirrors others
  */
 public record MetadataImage(
         long index,
@@ -48,7 +49,8 @@ public record MetadataImage(
         Security security,
         PSortedMap<String, String> metricNames,
         BalanceState balance,
-        int highestRetiredNodeId) {
+        int highestRetiredNodeId,
+        Links links) {
 
     /** Creates an image without users, access rules and quotas, and with the metric names that follow from its topics. */
     public MetadataImage(
@@ -74,7 +76,8 @@ public record MetadataImage(
                 Security.NONE,
                 inMetrics(topics.keySet()),
                 BalanceState.NONE,
-                0);
+                0,
+                Links.NONE);
     }
 
     private static PSortedMap<String, String> inMetrics(Collection<String> topics) {
@@ -227,6 +230,7 @@ public record MetadataImage(
             copy.topics = topics.minus(topic.name());
             copy.topicNames = topicNames.minus(topic.id());
             copy.metricNames = metricNames.minus(TopicNames.inMetrics(topic.name()));
+            copy.links = links.withoutTopic(topic.id());
         });
     }
 
@@ -255,6 +259,14 @@ public record MetadataImage(
         return with(copy -> copy.highestRetiredNodeId = id);
     }
 
+    public MetadataImage withLinks(Links next) {
+        return with(copy -> copy.links = next);
+    }
+
+    public MetadataImage withLink(Link link) {
+        return withLinks(links.with(link));
+    }
+
     private MetadataImage with(Consumer<Copy> change) {
         Copy copy = new Copy();
         change.accept(copy);
@@ -276,6 +288,7 @@ public record MetadataImage(
         PSortedMap<String, String> metricNames = metricNames();
         BalanceState balance = balance();
         int highestRetiredNodeId = highestRetiredNodeId();
+        Links links = links();
 
         MetadataImage toImage() {
             return new MetadataImage(
@@ -291,7 +304,8 @@ public record MetadataImage(
                     security,
                     metricNames,
                     balance,
-                    highestRetiredNodeId);
+                    highestRetiredNodeId,
+                    links);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules.image;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,14 @@ public record TopicInfo(UUID id, String name, List<PartitionInfo> partitions, Ma
     /** The partition of that number. */
     public Optional<PartitionInfo> partition(int number) {
         return number >= 0 && number < partitions.size() ? Optional.of(partitions.get(number)) : Optional.empty();
+    }
+
+    /** Returns this topic with some overrides removed, and then some set. */
+    public TopicInfo withConfigs(Map<String, String> set, List<String> unset) {
+        Map<String, String> next = new HashMap<>(configs);
+        unset.forEach(next::remove);
+        next.putAll(set);
+        return new TopicInfo(id, name, partitions, Map.copyOf(next));
     }
 
     public TopicInfo withPartition(PartitionInfo changed) {

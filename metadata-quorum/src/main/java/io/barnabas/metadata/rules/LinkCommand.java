@@ -1,0 +1,109 @@
+package io.barnabas.metadata.rules;
+
+import io.barnabas.metadata.rules.codec.Tag;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.LinkCheckpoint;
+import io.barnabas.metadata.rules.image.MirrorTopic;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** A command that changes a {@link Link} or its mirror topics. */
+public sealed interface LinkCommand extends MetadataCommand.Linking {
+
+    /**
+     * A command for a link that exists. It is refused with {@link Refusal#STALE_LINK_EPOCH} when the link has changed or was
+     * deleted, so that a late proposal, as of a former leader of the quorum, has no effect after a failover.
+     */
+    sealed interface OfLink extends LinkCommand {
+        Link.Ref link();
+    }
+
+    /**
+     * Creates a link in the state ACTIVE, without mirror topics.
+     *
+     * @param id random, drawn by the proposer
+     */
+    @Tag(80)
+    record CreateLink(
+            @Tag(1) UUID id,
+            @Tag(2) String name,
+            @Tag(3) Link.Definition definition,
+            @Tag(4) long nowMs) implements LinkCommand {}
+
+    /**
+     * Creates a link in the state REVERSING, and closes its topics to clients. It replaces a link of that name that has failed
+     * over.
+     *
+     * @param topics by their id in this cluster, with their ids at the new source and their fork offsets
+     */
+    @Tag(81)
+    record CreateReversingLink(
+            @Tag(1) CreateLink create, @Tag(2) Map<UUID, MirrorTopic> topics) implements LinkCommand {}
+
+    /** Replaces the definition of a link. The source must remain the same cluster. */
+    @Tag(82)
+    record UpdateLink(@Tag(1) Link.Ref link, @Tag(2) Link.Definition definition) implements OfLink {}
+
+    /** Pauses or resumes a link. */
+    @Tag(83)
+    record SetLinkPaused(
+            @Tag(1) Link.Ref link,
+            @Tag(2) boolean isPaused,
+            @Tag(3) long nowMs) implements OfLink {}
+
+    /** Deletes a link. Its mirror topics keep their records and stay read-only, so that another link can adopt them. */
+    @Tag(84)
+    record DeleteLink(@Tag(1) Link.Ref link) implements OfLink {}
+
+    /**
+     * Creates a mirror topic of an active link, or adopts the topic that has the id of {@code topic} already. It sets {@link
+     * Link#FOLLOWS} itself. Only a copy of the same source topic is adopted, as {@code barnabas follow} and a deleted link
+     * leave it; the partitions and settings of {@code topic} are ignored then.
+     *
+     * @param sourceTopicId as {@link MirrorTopic#sourceTopicId}
+     * @param isEmpty whether the proposer has found that the topic never had a record; then it need not be a copy
+     */
+    @Tag(85)
+    record AddMirrorTopic(
+            @Tag(1) Link.Ref link,
+            @Tag(2) MetadataCommand.CreateTopic topic,
+            @Tag(3) String sourceTopicId,
+            @Tag(4) boolean isEmpty)
+            implements OfLink {}
+
+    /**
+     * Changes the settings of a mirror topic of an active link, except {@link Link#FOLLOWS}, and adds partitions.
+     *
+     * @param partitions the least number of partitions that the topic has afterwards
+     * @param set overrides, already validated by the proposer
+     */
+    @Tag(86)
+    record UpdateMirrorTopic(
+            @Tag(1) Link.Ref link,
+            @Tag(2) UUID topicId,
+            @Tag(3) int partitions,
+            @Tag(4) Map<String, String> set,
+            @Tag(5) List<String> unset)
+            implements OfLink {}
+
+    /** Takes topics out of a link. They keep their records and stay read-only. */
+    @Tag(87)
+    record ReleaseMirrorTopics(
+            @Tag(1) Link.Ref link, @Tag(2) List<UUID> topicIds) implements OfLink {}
+
+    /** Stores the progress of a link. One that was made from an older image than the stored one is ignored. */
+    @Tag(88)
+    record CheckpointLink(@Tag(1) Link.Ref link, @Tag(2) LinkCheckpoint checkpoint) implements OfLink {}
+
+    /**
+     * Opens all mirror topics of an active or paused link to clients, and records their fork offsets.
+     *
+     * @param forkOffsets by topic id and partition number; those that are missing are {@link MirrorTopic#UNKNOWN_FORK}
+     */
+    @Tag(89)
+    record FailOverLink(
+            @Tag(1) Link.Ref link,
+            @Tag(2) Map<UUID, List<Long>> forkOffsets,
+            @Tag(3) long nowMs) implements OfLink {}
+}

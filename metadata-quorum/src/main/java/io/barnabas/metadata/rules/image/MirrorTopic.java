@@ -1,0 +1,36 @@
+package io.barnabas.metadata.rules.image;
+
+import io.barnabas.metadata.rules.codec.Tag;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * The state that a link has for one of its topics. The topic has the same name in both clusters.
+ *
+ * @param sourceTopicId the topic's id at the source, as Kafka prints it; empty if the source has no topic ids
+ * @param index the Raft index at which the link got the topic, or last added partitions to it
+ * @param forkOffsets by partition number, the offsets below which both clusters have the same records; {@link #UNKNOWN_FORK}
+ *     for a partition that did not report its end. Only links that are failed over or reversed have them.
+ */
+public record MirrorTopic(
+        @Tag(1) String sourceTopicId,
+        @Tag(2) long index,
+        @Tag(value = 3, form = Tag.Form.ZIGZAG) List<Long> forkOffsets) {
+
+    public static final long UNKNOWN_FORK = -1;
+
+    public MirrorTopic {
+        forkOffsets = List.copyOf(forkOffsets);
+    }
+
+    /** The fork offset of a partition; empty if it is unknown, or the partition was not mirrored. */
+    public OptionalLong forkOffset(int partition) {
+        return partition < forkOffsets.size() && forkOffsets.get(partition) >= 0
+                ? OptionalLong.of(forkOffsets.get(partition))
+                : OptionalLong.empty();
+    }
+
+    public MirrorTopic withForkOffsets(List<Long> next) {
+        return new MirrorTopic(sourceTopicId, index, next);
+    }
+}

@@ -1,0 +1,231 @@
+package io.barnabas.metadata.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.LinkCheckpoint;
+import io.barnabas.metadata.rules.image.LinkSource;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorTopic;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class LinkRulesTest {
+
+    private static final ConfigResource ORDERS = new ConfigResource.Topic("orders");
+
+    private MetadataImage image = MetadataImage.EMPTY;
+
+    LinkRulesTest() {
+        accept(new MetadataCommand.InitClusterAtLevel("here", FeatureLevels.NEWEST));
+        accept(new MetadataCommand.RegisterNode(
+                "here", 1, new UUID(0, 1), List.of(), "h:1", "h:2", Optional.empty(), new UUID(0, 0)));
+        accept(create("paris", "there"));
+        accept(add("paris", UUID.randomUUID(), "orders", "t1"));
+    }
+
+    @Test
+    void aLinkNeedsTheLevelAValidNewNameAndAnotherCluster() {
+        assertThat(refusal(create("self", "here"))).contains("is this cluster itself");
+        assertThat(refusal(create("paris", "there"))).contains("exists already and is active");
+        assertThat(refusal(create("a/b", "there"))).contains("not a valid name");
+        assertThat(refusal(new LinkCommand.UpdateLink(ref("paris"), definition("third"))))
+                .contains("mirrors cluster there, not cluster third");
+        image = image.withFeatureLevel(7);
+        assertThat(refusal(create("rome", "there"))).contains("level 7", "barnabas upgrade finish");
+    }
+
+    @Test
+    void clientsChangeAllOfAMirrorTopicButWhatTheLinkOwns() {
+        assertThat(orders().configs()).containsEntry("follows", "there/t1");
+        assertThat(refusal(new MetadataCommand.AlterConfigs(ORDERS, Map.of(), List.of("follows"))))
+                .contains("link 'paris'", "follows");
+        assertThat(refusal(new MetadataCommand.CreatePartitions("orders", 3, List.of())))
+                .contains("link 'paris'", "add partitions");
+        accept(new MetadataCommand.AlterConfigs(ORDERS, Map.of("a", "1", "follows", "there/t1"), List.of()));
+
+        accept(new LinkCommand.UpdateMirrorTopic(ref("paris"), orders().id(), 3, Map.of(), List.of("a", "follows")));
+        assertThat(orders().partitions()).hasSize(3);
+        assertThat(orders().configs()).isEqualTo(Map.of("follows", "there/t1"));
+    }
+
+    @Test
+    void twoLinksCannotWriteToOneTopic() {
+        accept(create("rome", "there"));
+        assertThat(refusal(add("rome", orders().id(), "orders", "t1"))).contains("of link 'paris' already");
+        assertThat(refusal(add("rome", UUID.randomUUID(), "orders", "t1"))).contains("of link 'paris' already");
+        assertThat(refusal(reversing("oslo"))).contains("of link 'paris' already");
+    }
+
+    @Test
+    void theTopicsOfADeletedLinkStayClosedAndOnlyTheSameSourceTopicAdoptsThem() {
+        accept(new LinkCommand.DeleteLink(ref("paris")));
+        assertThat(orders().configs()).containsEntry("follows", "there/t1");
+        accept(create("rome", "there"));
+        assertThat(refusal(add("rome", orders().id(), "orders", "t2"))).contains("is not a copy");
+        accept(add("rome", orders().id(), "orders", "t1"));
+        assertThat(image.links().owner(orders().id())).contains(link("rome"));
+    }
+
+    @Test
+    void aTopicOfThisClusterIsAdoptedOnlyIfItIsEmpty() {
+        MetadataCommand.CreateTopic own = topic(UUID.randomUUID(), "own");
+        accept(own);
+        assertThat(refusal(add("paris", own.topicId(), "own", "t2"))).contains("is not a copy");
+        accept(new LinkCommand.AddMirrorTopic(ref("paris"), own, "t2", true));
+        assertThat(image.topic("own").orElseThrow().configs()).containsEntry("follows", "there/t2");
+    }
+
+    @Test
+    void aDeletedMirrorTopicLeavesItsLink() {
+        UUID id = orders().id();
+        accept(new MetadataCommand.DeleteTopic(id));
+        assertThat(link("paris").mirrors()).isEmpty();
+        assertThat(refusal(new LinkCommand.UpdateMirrorTopic(ref("paris"), id, 5, Map.of(), List.of())))
+                .contains("has no topic");
+        accept(new LinkCommand.FailOverLink(ref("paris"), Map.of(id, List.of(5L)), 9));
+    }
+
+    @Test
+    void aFailoverOpensTheTopicsAndLateProposalsChangeNothing() {
+        LinkCommand late = add("paris", UUID.randomUUID(), "late", "t2");
+        accept(new LinkCommand.FailOverLink(ref("paris"), Map.of(orders().id(), List.of(70L)), 9));
+
+        assertThat(orders().configs()).isEmpty();
+        assertThat(link("paris").mirror(orders().id()).orElseThrow().forkOffsets())
+                .containsExactly(70L, MirrorTopic.UNKNOWN_FORK);
+        assertThat(refusal(late)).contains("changed or deleted meanwhile");
+        assertThat(refusal(add("paris", UUID.randomUUID(), "late", "t2"))).contains("is failed over");
+        assertThat(refusal(new LinkCommand.SetLinkPaused(ref("paris"), false, 9)))
+                .contains("cannot be resumed");
+        accept(new MetadataCommand.CreatePartitions("orders", 3, List.of()));
+
+        accept(new LinkCommand.DeleteLink(ref("paris")));
+        accept(create("paris", "there"));
+        assertThat(refusal(late)).contains("changed or deleted meanwhile");
+    }
+
+    @Test
+    void aReversingLinkClosesItsTopicsAndDropsTheForkOffsetsOfAnEarlierFailover() {
+        accept(new LinkCommand.FailOverLink(ref("paris"), Map.of(orders().id(), List.of(70L, 80L)), 9));
+        MetadataImage failedOver = image;
+        accept(reversing("rome"));
+        assertThat(orders().configs()).containsEntry("follows", "there/t9");
+        assertThat(link("paris").mirrors()).isEmpty();
+
+        image = failedOver;
+        accept(reversing("paris"));
+        assertThat(link("paris").state()).isEqualTo(Link.State.REVERSING);
+        assertThat(link("paris").mirror(orders().id()).orElseThrow().forkOffset(1))
+                .hasValue(200);
+    }
+
+    @Test
+    void aCheckpointStaysSmallAndSaysNothingOfLaterPartitions() {
+        Map<UUID, Long> times = new HashMap<>(Map.of(orders().id(), 5L));
+        for (long i = 0; i < 10_000; i++) {
+            times.put(new UUID(7, i), 1_000 + i);
+        }
+        LinkCheckpoint checkpoint = LinkCheckpoint.of(image.index(), times, Map.of());
+        assertThat(checkpoint.behind()).hasSize(LinkCheckpoint.MOST_TOPICS_BEHIND);
+        assertThat(times.entrySet())
+                .allMatch(time ->
+                        checkpoint.behind().getOrDefault(time.getKey(), checkpoint.caughtUpMs()) <= time.getValue());
+
+        assertThat(link("paris").caughtUpMs(orders().id())).isEmpty();
+        accept(new LinkCommand.CheckpointLink(ref("paris"), checkpoint));
+        accept(new LinkCommand.CheckpointLink(ref("paris"), LinkCheckpoint.NONE));
+        assertThat(link("paris").caughtUpMs(orders().id())).hasValue(5);
+        accept(new LinkCommand.UpdateMirrorTopic(ref("paris"), orders().id(), 3, Map.of(), List.of()));
+        assertThat(link("paris").caughtUpMs(orders().id())).isEmpty();
+    }
+
+    @Test
+    void theTextOfCommandsAndImagesHasNoPassword() {
+        assertThat(create("rome", "there") + " " + image).contains("there").doesNotContain("hunter2");
+    }
+
+    @Test
+    void afterAnyCommandsEachMirrorTopicExistsIsClosedAndHasOneLink() throws Exception {
+        MetadataImage first = image;
+        Seeds.run("commands of links", 20, random -> {
+            MetadataImage now = first;
+            RandomCommands others = new RandomCommands(random);
+            for (long index = 10; index < 300; index++) {
+                MetadataCommand command =
+                        random.nextBoolean() ? new RandomLinkCommands(random).next(now) : others.next(now);
+                if (MetadataRules.apply(now, command, index) instanceof Outcome.Changed changed) {
+                    now = changed.image();
+                    assertInvariants(now);
+                }
+            }
+        });
+    }
+
+    private static void assertInvariants(MetadataImage image) {
+        assertThat(image.links().all().stream().flatMap(link -> link.mirrors().keySet().stream()))
+                .doesNotHaveDuplicates()
+                .allMatch(image.topicNames()::containsKey);
+        for (Link link : image.links().all().stream().filter(Link::ownsTopics).toList()) {
+            link.mirrors()
+                    .forEach((id, mirror) -> assertThat(
+                                    image.topic(id).orElseThrow().configs())
+                            .containsEntry("follows", link.source().follows(mirror.sourceTopicId())));
+        }
+    }
+
+    private static Link.Definition definition(String cluster) {
+        return new Link.Definition(
+                new LinkSource(cluster, List.of("h:9092"), Map.of("sasl.jaas.config", "hunter2")),
+                List.of(),
+                Optional.empty());
+    }
+
+    private static LinkCommand.CreateLink create(String name, String cluster) {
+        return new LinkCommand.CreateLink(UUID.randomUUID(), name, definition(cluster), 1);
+    }
+
+    private LinkCommand reversing(String name) {
+        return new LinkCommand.CreateReversingLink(
+                create(name, "there"), Map.of(orders().id(), new MirrorTopic("t9", 0, List.of(100L, 200L))));
+    }
+
+    private static MetadataCommand.CreateTopic topic(UUID id, String name) {
+        return new MetadataCommand.CreateTopic(id, name, 2, 1, List.of(), Map.of());
+    }
+
+    private LinkCommand add(String link, UUID id, String name, String sourceTopicId) {
+        return new LinkCommand.AddMirrorTopic(ref(link), topic(id, name), sourceTopicId, false);
+    }
+
+    private TopicInfo orders() {
+        return image.topic("orders").orElseThrow();
+    }
+
+    private Link link(String name) {
+        return image.links().named(name).orElseThrow();
+    }
+
+    private Link.Ref ref(String name) {
+        return link(name).ref();
+    }
+
+    private void accept(MetadataCommand command) {
+        Outcome outcome = MetadataRules.apply(image, command, image.index() + 1);
+        assertThat(outcome).isInstanceOf(Outcome.Changed.class);
+        image = ((Outcome.Changed) outcome).image();
+    }
+
+    private String refusal(MetadataCommand command) {
+        Outcome outcome = MetadataRules.apply(image, command, image.index() + 1);
+        assertThat(outcome).isInstanceOf(Outcome.Refused.class);
+        return ((Outcome.Refused) outcome).message();
+    }
+}
