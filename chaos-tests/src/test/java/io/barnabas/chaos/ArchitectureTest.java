@@ -52,7 +52,8 @@ class ArchitectureTest {
                         | transaction     | kafka proto (root)
             connections | kafka           | config client telemetry security.access security.login security.quota text
                         |                 | proto frame tls (root) offsets link.report
-            copies      | mirror          | client text (root)
+            copies      | mirror          | compare client text (root)
+                        | compare         | client (root)
             support     | storage         | config (root)
                         | offsets         | (root)
                         | config          | security.login text

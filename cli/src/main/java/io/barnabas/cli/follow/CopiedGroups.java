@@ -1,9 +1,9 @@
 package io.barnabas.cli.follow;
 
-import io.barnabas.cli.compare.ClusterReader;
-import io.barnabas.cli.compare.rules.Item;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Controls;
+import io.barnabas.net.compare.ClusterReader;
+import io.barnabas.net.compare.rules.Item;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.HashSet;

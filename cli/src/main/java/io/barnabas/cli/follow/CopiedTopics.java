@@ -2,10 +2,10 @@ package io.barnabas.cli.follow;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.cli.compare.ClusterReader;
 import io.barnabas.cli.follow.rules.CopySettings;
 import io.barnabas.cli.follow.rules.CopySettings.Value;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.net.compare.ClusterReader;
 import io.barnabas.net.mirror.rules.Origin;
 import io.barnabas.net.mirror.rules.TopicSelection;
 import java.io.PrintWriter;

@@ -1,11 +1,11 @@
 package io.barnabas.cli.follow;
 
-import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.net.Causes;
 import io.barnabas.net.client.CopiedBatches;
 import io.barnabas.net.client.KafkaConnection;
+import io.barnabas.net.compare.ClusterAccess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,8 +52,8 @@ final class CopyLine implements Runnable {
     private static final int PARTITION_BYTES = 4 << 20;
 
     private final Node node;
-    private final ClusterClient source;
-    private final ClusterClient here;
+    private final ClusterAccess source;
+    private final ClusterAccess here;
     private final Admin admin;
     private final Supplier<Collection<FollowedPartition>> partitions;
     private final Map<Node, KafkaConnection> connections = new HashMap<>();
@@ -66,8 +66,8 @@ final class CopyLine implements Runnable {
      */
     CopyLine(
             Node node,
-            ClusterClient source,
-            ClusterClient here,
+            ClusterAccess source,
+            ClusterAccess here,
             Admin admin,
             Supplier<Collection<FollowedPartition>> partitions) {
         this.node = node;
@@ -248,7 +248,7 @@ final class CopyLine implements Runnable {
     /** @param unanswered receives the reason when the node does not answer */
     private <A extends ApiMessage> Optional<A> ask(
             Node asked,
-            ClusterClient cluster,
+            ClusterAccess cluster,
             ApiKeys api,
             short version,
             ApiMessage request,

@@ -2,10 +2,10 @@ package io.barnabas.cli.follow;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.cli.compare.ClusterReader;
-import io.barnabas.cli.compare.RecordReader;
-import io.barnabas.cli.compare.rules.RecordTally.Range;
 import io.barnabas.cli.follow.rules.Overlap;
+import io.barnabas.net.compare.ClusterReader;
+import io.barnabas.net.compare.RecordReader;
+import io.barnabas.net.compare.rules.RecordTally.Range;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

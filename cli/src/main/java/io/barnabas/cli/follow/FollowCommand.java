@@ -1,10 +1,10 @@
 package io.barnabas.cli.follow;
 
-import io.barnabas.cli.compare.ClusterReader;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Progress;
+import io.barnabas.net.compare.ClusterReader;
 import io.barnabas.net.mirror.rules.TopicSelection;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.compare.ReadProgress;
-import io.barnabas.cli.compare.rules.Comparison;
-import io.barnabas.cli.compare.rules.RecordTally;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.PartitionRef;
+import io.barnabas.net.compare.rules.Comparison;
+import io.barnabas.net.compare.rules.RecordTally;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,6 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.compare.ComparisonReport;
-import io.barnabas.cli.compare.rules.Difference;
-import io.barnabas.cli.compare.rules.Item;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Output;
@@ -10,6 +8,8 @@ import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.net.backup.read.Gap;
 import io.barnabas.net.backup.read.PartitionBackup;
 import io.barnabas.net.backup.rules.BackupEntry;
+import io.barnabas.net.compare.rules.Difference;
+import io.barnabas.net.compare.rules.Item;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,5 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.cli.compare.rules.Comparison;
-import io.barnabas.cli.compare.rules.Description;
-import io.barnabas.cli.compare.rules.Item;
 import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
@@ -10,6 +7,9 @@ import io.barnabas.net.backup.read.Gap;
 import io.barnabas.net.backup.read.PartitionBackup;
 import io.barnabas.net.backup.read.StoredTopic;
 import io.barnabas.net.client.CopiedBatches;
+import io.barnabas.net.compare.rules.Comparison;
+import io.barnabas.net.compare.rules.Description;
+import io.barnabas.net.compare.rules.Item;
 import io.barnabas.net.schema.rules.SchemaIds;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.cli.compare.RecordReader;
-import io.barnabas.cli.compare.rules.RecordTally;
 import io.barnabas.net.backup.read.PartitionBackup;
 import io.barnabas.net.client.CopiedBatches;
+import io.barnabas.net.compare.RecordReader;
+import io.barnabas.net.compare.rules.RecordTally;
 import io.barnabas.net.schema.format.SchemaId;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,17 +1,17 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.cli.compare.ClusterReader;
 import io.barnabas.cli.compare.ReadProgress;
-import io.barnabas.cli.compare.rules.Comparison;
-import io.barnabas.cli.compare.rules.Description;
-import io.barnabas.cli.compare.rules.Difference;
-import io.barnabas.cli.compare.rules.Item;
-import io.barnabas.cli.compare.rules.MovingStarts;
-import io.barnabas.cli.compare.rules.RecordTally;
 import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.Causes;
 import io.barnabas.net.backup.rules.BackupEntry;
+import io.barnabas.net.compare.ClusterReader;
+import io.barnabas.net.compare.rules.Comparison;
+import io.barnabas.net.compare.rules.Description;
+import io.barnabas.net.compare.rules.Difference;
+import io.barnabas.net.compare.rules.Item;
+import io.barnabas.net.compare.rules.MovingStarts;
+import io.barnabas.net.compare.rules.RecordTally;
 import io.barnabas.net.config.TopicConfigs;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,12 +2,12 @@ package io.barnabas.cli.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.barnabas.cli.compare.rules.Comparison;
-import io.barnabas.cli.compare.rules.Description;
-import io.barnabas.cli.compare.rules.Item;
 import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryRefusal;
 import io.barnabas.cli.registry.VersionRef;
+import io.barnabas.net.compare.rules.Comparison;
+import io.barnabas.net.compare.rules.Description;
+import io.barnabas.net.compare.rules.Item;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,13 +1,13 @@
 package io.barnabas.cli.schema;
 
 import io.barnabas.cli.compare.ComparisonReport;
-import io.barnabas.cli.compare.rules.Comparison;
 import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Controls;
 import io.barnabas.cli.shared.Counts;
+import io.barnabas.net.compare.rules.Comparison;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Map;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.net.client.KafkaConnection;
 import io.barnabas.net.client.RemoteCondition;
+import io.barnabas.net.compare.ClusterAccess;
 import io.barnabas.net.text.PropertiesText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,13 +28,11 @@ import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ClassicGroupDescription;
-import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
-import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
@@ -61,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that name a command's cluster, and the Kafka clients for it. */
-public final class ClusterClient {
+public final class ClusterClient implements ClusterAccess {
 
     private static final int TIMEOUT_MS = 15_000;
     private static final int CONNECT_TIMEOUT_MS = 2_000;
@@ -127,6 +126,7 @@ public final class ClusterClient {
         }
     }
 
+    @Override
     public String bootstrap() {
         // Parsed as in Kafka's clients: a blank beside a comma is no part of a name.
         return Arrays.stream(servers().split(","))
@@ -191,6 +191,7 @@ public final class ClusterClient {
     }
 
     /** Connects to one node, for requests that {@link #admin} has no method for. */
+    @Override
     public KafkaConnection connect(Node node, Duration timeout) throws IOException {
         return new KafkaConnection(node, common(), timeout);
     }
@@ -224,6 +225,7 @@ public final class ClusterClient {
         return consumer(Map.of());
     }
 
+    @Override
     public Consumer<byte[], byte[]> consumer(Map<String, Object> overrides) {
         Map<String, Object> config = common();
         config.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
@@ -374,6 +376,7 @@ public final class ClusterClient {
      * Returns one offset of each partition; -1 for a time after the last record. Fails early, with the cause, when the answer
      * waits for a remote storage that is away.
      */
+    @Override
     public Map<TopicPartition, Long> offsets(Admin admin, Collection<TopicPartition> partitions, OffsetSpec which) {
         Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
         partitions.forEach(partition -> wanted.put(partition, which));
@@ -448,15 +451,14 @@ public final class ClusterClient {
         }
     }
 
-    public Config config(Admin admin, ConfigResource resource) {
-        return get(
-                requireNonNull(admin.describeConfigs(List.of(resource)).values().get(resource)));
+    @Override
+    public CommandFailedException failure(String message, @Nullable Throwable cause) {
+        return new CommandFailedException(message, cause);
     }
 
-    /** Returns a node's log directories by path. */
-    public Map<String, LogDirDescription> logDirs(Admin admin, int node) {
-        return get(requireNonNull(
-                admin.describeLogDirs(List.of(node)).descriptions().get(node)));
+    @Override
+    public String describe(Throwable failure) {
+        return Failures.line(failure);
     }
 
     public ConsumerGroupDescription consumerGroup(Admin admin, String group) {
@@ -480,6 +482,7 @@ public final class ClusterClient {
     }
 
     /** Waits for an answer; when the cluster cannot be reached, the failure names it and says what to do. */
+    @Override
     public <T> T get(KafkaFuture<T> future) {
         return get(future, Duration.ofMillis(2L * TIMEOUT_MS));
     }

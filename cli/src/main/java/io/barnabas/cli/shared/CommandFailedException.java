@@ -1,12 +1,10 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.Causes;
-import java.util.concurrent.TimeoutException;
-import org.apache.kafka.common.errors.RetriableException;
+import io.barnabas.net.compare.ClusterException;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a command fails for a reason that fits in one line; the message is that line and says what to do. */
-public final class CommandFailedException extends RuntimeException {
+public final class CommandFailedException extends ClusterException {
 
     private static final long serialVersionUID = 1L;
 
@@ -16,15 +14,5 @@ public final class CommandFailedException extends RuntimeException {
 
     public CommandFailedException(String message, @Nullable Throwable cause) {
         super(message, cause);
-    }
-
-    /** Whether this is the cluster's answer with that exception. */
-    public boolean isCausedBy(Class<? extends Throwable> type) {
-        return getCause() != null && type.isInstance(Causes.of(getCause()));
-    }
-
-    /** Whether a request failed only because a cluster is away or busy for the moment, so that it may be repeated. */
-    public boolean isTransient() {
-        return isCausedBy(RetriableException.class) || isCausedBy(TimeoutException.class);
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.cli.shared;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.barnabas.net.Causes;
+import io.barnabas.net.compare.ClusterException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -37,7 +38,7 @@ public final class Failures {
 
     public static String line(Throwable failure) {
         Throwable cause = cause(failure);
-        if (cause instanceof CommandFailedException) {
+        if (cause instanceof ClusterException) {
             return Causes.message(cause);
         }
         if (cause instanceof TimeoutException) {

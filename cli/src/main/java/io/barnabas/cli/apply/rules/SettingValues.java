@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.barnabas.cli.access.Limits;
-import io.barnabas.cli.compare.rules.Description;
+import io.barnabas.net.compare.rules.Description;
 import io.barnabas.net.schema.format.SchemaChanges;
 import io.barnabas.net.text.SettingText;
 import java.math.BigDecimal;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.follow.rules;
 
-import io.barnabas.cli.compare.rules.Description;
+import io.barnabas.net.compare.rules.Description;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

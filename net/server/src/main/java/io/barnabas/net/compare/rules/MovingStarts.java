@@ -1,4 +1,4 @@
-package io.barnabas.cli.compare.rules;
+package io.barnabas.net.compare.rules;
 
 import static java.util.Objects.requireNonNull;
 

@@ -1,12 +1,9 @@
-package io.barnabas.cli.compare;
+package io.barnabas.net.compare;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.cli.compare.rules.RecordTally.Entry;
-import io.barnabas.cli.compare.rules.RecordTally.Range;
-import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.cli.shared.Failures;
+import io.barnabas.net.compare.rules.RecordTally.Entry;
+import io.barnabas.net.compare.rules.RecordTally.Range;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -35,7 +32,7 @@ public final class RecordReader implements AutoCloseable {
     /** The time without progress in any partition after which reading is given up. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final ClusterClient cluster;
+    private final ClusterAccess cluster;
     private final Listener listener;
     private @Nullable Consumer<byte[], byte[]> consumer;
 
@@ -46,11 +43,11 @@ public final class RecordReader implements AutoCloseable {
         void advanced(long offsets, long bytes);
     }
 
-    public RecordReader(ClusterClient cluster) {
+    public RecordReader(ClusterAccess cluster) {
         this(cluster, (_, _) -> {});
     }
 
-    public RecordReader(ClusterClient cluster, Listener listener) {
+    public RecordReader(ClusterAccess cluster, Listener listener) {
         this.cluster = cluster;
         this.listener = listener;
     }
@@ -71,9 +68,9 @@ public final class RecordReader implements AutoCloseable {
         try {
             read(consumer(), unread, visitor, failures);
         } catch (InterruptException e) {
-            throw new CommandFailedException("interrupted", e);
+            throw cluster.failure("interrupted", e);
         } catch (KafkaException e) {
-            unread.keySet().forEach(partition -> failures.put(partition, Failures.line(e)));
+            unread.keySet().forEach(partition -> failures.put(partition, cluster.describe(e)));
         }
         return failures;
     }

@@ -1,10 +1,10 @@
-package io.barnabas.cli.compare.rules;
+package io.barnabas.net.compare.rules;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.cli.compare.rules.RecordTally.Entry;
-import io.barnabas.cli.compare.rules.RecordTally.Range;
+import io.barnabas.net.compare.rules.RecordTally.Entry;
+import io.barnabas.net.compare.rules.RecordTally.Range;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,13 +1,11 @@
-package io.barnabas.cli.compare;
+package io.barnabas.net.compare;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.cli.compare.rules.Description;
-import io.barnabas.cli.compare.rules.Item;
-import io.barnabas.cli.compare.rules.RecordTally;
-import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.Causes;
+import io.barnabas.net.compare.rules.Description;
+import io.barnabas.net.compare.rules.Item;
+import io.barnabas.net.compare.rules.RecordTally;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,9 +29,9 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /**
  * Describes a running cluster, Barnabas or Kafka. Each method adds to a description and may be repeated after a {@link
- * CommandFailedException}. Topics and groups that the cluster does not have are left out.
+ * ClusterException}. Topics and groups that the cluster does not have are left out.
  */
-public record ClusterReader(ClusterClient cluster, Admin admin) {
+public record ClusterReader(ClusterAccess cluster, Admin admin) {
 
     /** The number of topics or groups in one request, so that it is answered in time. */
     private static final int PAGE = 100;
@@ -136,11 +134,11 @@ public record ClusterReader(ClusterClient cluster, Admin admin) {
             return cluster.get(answer).entrySet().stream()
                     .filter(position -> position.getValue() != null)
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        } catch (CommandFailedException e) {
+        } catch (ClusterException e) {
             if (e.isCausedBy(GroupIdNotFoundException.class)) {
                 return Map.of();
             }
-            throw new CommandFailedException(
+            throw cluster.failure(
                     "cannot read the positions of group " + id + " at " + cluster.bootstrap() + ": "
                             + Causes.message(e),
                     e.getCause());

@@ -1,6 +1,6 @@
-package io.barnabas.cli.compare.rules;
+package io.barnabas.net.compare.rules;
 
-import io.barnabas.cli.compare.rules.Description.Value;
+import io.barnabas.net.compare.rules.Description.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
