@@ -15,6 +15,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.TieredLogState;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.metadata.rules.image.Truncation;
 import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import io.barnabas.metadata.rules.transaction.TransactionRecord.OffsetPending;
 import io.barnabas.metadata.rules.transaction.TransactionRecord.PartitionsAdded;
@@ -74,7 +75,8 @@ final class StoredForms {
             @Tag(4) Optional<PartitionInfo.Reassignment> reassignment,
             @Tag(5) Optional<PartitionInfo.Recovery> recovery,
             @Tag(6) PartitionMembers members,
-            @Tag(7) Optional<TieredLogState> tiered) {
+            @Tag(7) Optional<TieredLogState> tiered,
+            @Tag(8) List<Truncation> truncations) {
 
         static Partition of(PartitionInfo partition) {
             return new Partition(
@@ -84,11 +86,12 @@ final class StoredForms {
                     partition.reassignment(),
                     partition.recovery(),
                     partition.members(),
-                    partition.tiered());
+                    partition.tiered(),
+                    partition.truncations());
         }
 
         PartitionInfo info(int number) {
-            return new PartitionInfo(number, replicas, leader, leaderEpoch, members, reassignment, recovery, tiered);
+            return new PartitionInfo(number, replicas, leader, leaderEpoch, members, reassignment, recovery, tiered, truncations);
         }
     }
 

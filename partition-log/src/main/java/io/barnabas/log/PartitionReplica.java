@@ -130,6 +130,14 @@ public interface PartitionReplica {
     CompletableFuture<TrimOutcome> trimTo(long offset);
 
     /**
+     * Finds the greatest offset, not above {@code forkOffset}, at which the metadata may truncate this log. On the leader of a
+     * log that {@linkplain #isCopy takes no records of clients} only. Changes nothing.
+     *
+     * @return never completes exceptionally
+     */
+    CompletableFuture<TruncationPoint> truncationPoint(long forkOffset);
+
+    /**
      * Answers a ListOffsets query within the records that the isolation level shows; {@link TimestampOffset#NONE} when
      * nothing matches.
      */

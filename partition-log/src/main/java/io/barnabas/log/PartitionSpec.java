@@ -2,6 +2,7 @@ package io.barnabas.log;
 
 import io.barnabas.log.replication.rules.Members;
 import io.barnabas.log.replication.rules.ReplicaId;
+import io.barnabas.log.replication.rules.Truncation;
 import io.barnabas.log.rules.LogConfig;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.UUID;
  * @param firstLeader the node that leads a new partition without an election; empty once there was one
  * @param epoch every leader elected from now on has an epoch above this one
  * @param config the log's settings
+ * @param truncations the truncations of committed records that a replica may have missed
  */
 public record PartitionSpec(
         UUID partitionId,
@@ -29,10 +31,25 @@ public record PartitionSpec(
         Members members,
         OptionalInt firstLeader,
         int epoch,
-        LogConfig config) {
+        LogConfig config,
+        List<Truncation> truncations) {
 
     public PartitionSpec {
         peers = List.copyOf(peers);
+        truncations = List.copyOf(truncations);
+    }
+
+    /** A partition that was never truncated. */
+    public PartitionSpec(
+            UUID partitionId,
+            String topic,
+            int partition,
+            List<Peer> peers,
+            Members members,
+            OptionalInt firstLeader,
+            int epoch,
+            LogConfig config) {
+        this(partitionId, topic, partition, peers, members, firstLeader, epoch, config, List.of());
     }
 
     /** A node with a replica, and the host:port at which its replicas are reached. */

@@ -120,7 +120,8 @@ public final class QuorumRecoveryRules {
                 members.with(index, members.current(), next, partition.replicas()),
                 partition.reassignment(),
                 Optional.of(new PartitionInfo.Recovery(self, epoch, List.of())),
-                partition.tiered());
+                partition.tiered(),
+                partition.truncations());
     }
 
     /**

@@ -72,7 +72,7 @@ final class TieredLogRules {
         return new Outcome.Changed(changed.image().withPartition(topic.id(), marked), changed.reply());
     }
 
-    private static boolean mayBeUploaded(TopicInfo topic) {
+    static boolean mayBeUploaded(TopicInfo topic) {
         return topic.name().equals(TopicNames.SCHEMAS)
                 || Boolean.parseBoolean(topic.configs()
                         .getOrDefault("remote.storage.enable", "")

@@ -12,6 +12,7 @@ import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaState;
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.SequenceCheck;
 import io.barnabas.log.rules.TransactionPermit;
 import java.io.IOException;
@@ -164,6 +165,9 @@ final class LeaderRole {
             append.turnAway(new AppendOutcome.Refused(AppendRefusal.NOT_ENOUGH_REPLICAS, tooFew()));
             return;
         }
+        if (replica.isCopy() && answeredAsClosed(append, term)) {
+            return;
+        }
         SequenceCheck check = append.check(log.producers(), permit, term.epoch(), log.endOffset());
         // Transaction markers may use the reserve, and a duplicate needs no space.
         if (append.origin() instanceof PendingAppend.Origin.Client
@@ -186,6 +190,25 @@ final class LeaderRole {
                 gate.hold(append, new TransactionPermit(term.epoch(), log.endOffset()));
             case SequenceCheck.Wrong wrong -> append.turnAway(Refusals.of(wrong));
         }
+    }
+
+    /**
+     * Answers a batch that would take an offset of a copied record: a client's batch that passed the intake before the log was
+     * closed to clients, or a transaction marker that ends nothing.
+     */
+    private boolean answeredAsClosed(PendingAppend append, LeaderTerm term) {
+        BatchHeader header = append.batch().header();
+        if (append.origin() instanceof PendingAppend.Origin.Client && !header.isCopied()) {
+            append.refuse(AppendRefusal.INVALID_BATCH, "the topic follows another cluster");
+            return true;
+        }
+        if (header.isControl() && log.producers().transactionStart(header.producerId()) == ProducerEntry.NONE) {
+            // An earlier marker may not be committed yet.
+            long end = log.endOffset();
+            term.answer(append, end, new AppendOutcome.Duplicate(end - 1, logStartOffset()), driver.state());
+            return true;
+        }
+        return false;
     }
 
     /** Refuses a batch for which there is no room. If other replicas have room, one of them takes over. */

@@ -12,6 +12,7 @@ import io.barnabas.log.RecordValidator;
 import io.barnabas.log.RemoteStatus;
 import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.TrimOutcome;
+import io.barnabas.log.TruncationPoint;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.directory.PartitionProperties;
 import io.barnabas.log.replication.rules.Event;
@@ -212,7 +213,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         inLine(running -> {
             running.log().configure(SegmentLogConfig.of(spec.config(), environment.unpacking()));
             running.happen(new Event.EpochKnown(spec.epoch()));
-            running.happen(new Event.MembersChanged(spec.members()));
+            running.happen(new Event.MembersChanged(spec.members(), spec.truncations()));
             running.happen(new Event.MinInsyncReplicasChanged(minInsyncReplicas(spec)));
             if (neededRepair && leads()) {
                 // It was elected before, but begins to serve only now.
@@ -500,6 +501,14 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
             }
         });
         return outcome;
+    }
+
+    @Override
+    public CompletableFuture<TruncationPoint> truncationPoint(long forkOffset) {
+        TruncationPoint stopped = new TruncationPoint.NotReady(this + " does not run");
+        return ask(running -> TruncationLookup.find(this, running, forkOffset, environment.copier()))
+                .thenCompose(found -> found.orElse(CompletableFuture.completedFuture(stopped)))
+                .exceptionally(error -> new TruncationPoint.NotReady(this + " cannot be read: " + error.getMessage()));
     }
 
     @Override

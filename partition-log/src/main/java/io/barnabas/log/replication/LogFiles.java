@@ -182,10 +182,12 @@ final class LogFiles {
         ProducerSnapshot.deleteAbove(setting.files(), setting.directory(), -1);
         if (offset >= startOffset.offset()) {
             startOffset.raiseTo(offset);
+            segments.restartAt(offset);
         } else {
+            // Segments that begin above the log start offset would look as if files were lost.
+            segments.restartAt(offset);
             startOffset.moveTo(offset);
         }
-        segments.restartAt(offset);
         aborted.cut(0);
         beginning.write(setting.files(), setting.directory());
         recoveryPoint.resetTo(offset);

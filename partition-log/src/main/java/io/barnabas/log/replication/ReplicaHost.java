@@ -244,6 +244,9 @@ public final class ReplicaHost implements PartitionHost {
         LocalReplica present = replicas.get(id);
         try {
             if (present != null && livesHere(self, id)) {
+                if (present.failure().isEmpty() && opener.isTruncationDue(spec)) {
+                    return truncate(spec);
+                }
                 present.configure(spec);
                 forUpkeep.flag(id).set();
                 return CompletableFuture.completedFuture(present);
@@ -258,6 +261,18 @@ public final class ReplicaHost implements PartitionHost {
         return isLeft
                 ? settled.thenCompose(done -> stop(id)).thenApplyAsync(stopped -> opener.salvage(spec, self), making)
                 : settled.thenCompose(done -> erase(id)).thenCompose(gone -> opener.create(spec, self, making));
+    }
+
+    /** Stops a replica and opens it again, which carries out the truncation. */
+    private CompletableFuture<PartitionReplica> truncate(PartitionSpec spec) {
+        UUID id = spec.partitionId();
+        return moves.cancel(id).thenCompose(settled -> stop(id)).thenApplyAsync(
+                stopped -> {
+                    LocalReplica replica = opener.openFromDisk(id);
+                    replica.configure(spec);
+                    return replica;
+                },
+                blocking);
     }
 
     /** Whether the replica with this id is, or was, on this node's disks. */

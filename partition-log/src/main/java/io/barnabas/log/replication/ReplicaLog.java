@@ -9,6 +9,7 @@ import io.barnabas.log.journal.DiskWriter;
 import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.journal.LogIdentity;
 import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.log.replication.rules.Effect;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.segment.AbortedTransactions;
@@ -285,6 +286,19 @@ final class ReplicaLog implements Closeable {
         CompletableFuture<Void> done = new CompletableFuture<>();
         gather(new LogOperation.Reset(new ProducerSnapshot(offset, offset, known), done));
         return done;
+    }
+
+    /** Truncates or resets a log that no replica runs on yet, on the caller's thread; durable on return. */
+    void shorten(Effect effect) throws IOException {
+        LogOperation operation = switch (effect) {
+            case Effect.Cut(long offset) -> new LogOperation.Truncate(offset, new CompletableFuture<>());
+            case Effect.Reset(long offset) ->
+                new LogOperation.Reset(
+                        new ProducerSnapshot(offset, offset, new ProducerLedger()), new CompletableFuture<>());
+            default -> throw new IllegalArgumentException(effect + " removes no records");
+        };
+        files.perform(List.of(operation));
+        files.sync();
     }
 
     /**

@@ -12,6 +12,7 @@ import io.barnabas.log.replication.rules.Effect;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaRules;
 import io.barnabas.log.replication.rules.ReplicaState;
+import io.barnabas.log.replication.rules.ReplicaTruncation;
 import io.barnabas.log.replication.rules.StoredState;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.SegmentLogConfig;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -79,19 +81,19 @@ final class ReplicaOpener {
         return new LocalReplica(id, name, spec == null ? config.defaults() : spec.config(), environment);
     }
 
-    /** Runs a replica that is on the disks already. One that cannot run says why. */
+    /** Runs a replica that is on the disks already, after any truncation that is due. One that cannot run says why. */
     LocalReplica openFromDisk(UUID id) {
         LocalReplica replica = newReplica(id);
         try {
-            StoredReplicaCodec.Stored stored = StoredReplicaCodec.decode(
-                    directories.stored(id).orElseThrow(() -> new IOException("its Raft state is gone")));
+            StoredReplicaCodec.Stored stored = stored(id);
             if (directories.incarnationOf(id).orElse(-1) < 0) {
                 directories.identify(id, stored.incarnation());
             }
+            StoredState truncated = truncate(stored, replica);
             ReplicaLog.Opened opened = openLog(id, stored.incarnation(), replica);
             ReplicaState state = ReplicaRules.restore(
                     new ReplicaId(config.nodeId(), stored.incarnation()),
-                    stored.state(),
+                    truncated,
                     opened.log().startOffset(),
                     opened.log().endOffset(),
                     opened.highWatermark(),
@@ -102,6 +104,61 @@ final class ReplicaOpener {
             replica.failToWrite("cannot be opened: " + DiskFault.reasonOf(e), e);
         }
         return replica;
+    }
+
+    private StoredReplicaCodec.Stored stored(UUID id) throws IOException {
+        return StoredReplicaCodec.decode(
+                directories.stored(id).orElseThrow(() -> new IOException("its Raft state is gone")));
+    }
+
+    /** Whether the replica on the disks has to be stopped and opened again, for a truncation of committed records. */
+    boolean isTruncationDue(PartitionSpec spec) throws IOException {
+        return !spec.truncations().isEmpty()
+                && ReplicaTruncation.dueOffset(stored(spec.partitionId()).state(), spec.truncations())
+                        .isPresent();
+    }
+
+    /**
+     * Carries out the truncations that a replica has missed or not finished, and returns its state after them. The log is opened
+     * for this alone, so that no reader, cleaner or cache sees it shrink.
+     */
+    private StoredState truncate(StoredReplicaCodec.Stored stored, LocalReplica replica) throws IOException {
+        UUID id = replica.partitionId();
+        StoredState state = stored.state();
+        PartitionSpec spec = specs.get(id);
+        OptionalLong due = spec == null ? OptionalLong.empty() : ReplicaTruncation.dueOffset(state, spec.truncations());
+        if (spec != null && due.isPresent()) {
+            state = ReplicaTruncation.begin(state, spec.members(), due.getAsLong());
+            store(id, stored.incarnation(), state);
+        }
+        if (state.truncateTo().isEmpty()) {
+            return state;
+        }
+        try (ReplicaLog log = openLog(id, stored.incarnation(), replica).log()) {
+            LOG.info(
+                    "{} ends at offset {}, and is truncated to offset {} for the reversal of a link",
+                    replica,
+                    log.endOffset(),
+                    state.truncateTo().getAsLong());
+            log.omitShutdownFiles();
+            for (Effect effect : ReplicaTruncation.finish(state, log.startOffset(), log.endOffset())) {
+                if (effect instanceof Effect.Store(StoredState finished)) {
+                    store(id, stored.incarnation(), finished);
+                    state = finished;
+                } else {
+                    log.shorten(effect);
+                }
+            }
+        }
+        return state;
+    }
+
+    private void store(UUID id, long incarnation, StoredState state) throws IOException {
+        try {
+            directories.store(id, StoredReplicaCodec.encode(incarnation, state)).join();
+        } catch (CompletionException e) {
+            throw new IOException("its Raft state cannot be written: " + e.getMessage(), e);
+        }
     }
 
     /**
@@ -246,6 +303,23 @@ final class ReplicaOpener {
                 .writesOf(new LogIdentity(id, directories.incarnationOf(id).orElse(-1), truncations));
     }
 
+    /** The offset at which a failed replica had yet to truncate its log; empty also when its state cannot be read. */
+    private OptionalLong missedTruncation(PartitionSpec spec) {
+        if (spec.truncations().isEmpty()) {
+            return OptionalLong.empty();
+        }
+        try {
+            return ReplicaTruncation.dueOffset(stored(spec.partitionId()).state(), spec.truncations());
+        } catch (IOException e) {
+            LOG.warn(
+                    "{}-{} keeps all its records, though it may have missed the reversal of a link: {}",
+                    spec.topic(),
+                    spec.partition(),
+                    e.getMessage());
+            return OptionalLong.empty();
+        }
+    }
+
     /** Creates a replica from the files that its predecessor has left. */
     PartitionReplica salvage(PartitionSpec spec, ReplicaId self) {
         UUID id = spec.partitionId();
@@ -257,6 +331,10 @@ final class ReplicaOpener {
                     recoveryPoint(id, root.resolve(LocalReplica.LOG_DIRECTORY)),
                     unreplayed(id),
                     spec);
+            OptionalLong missed = missedTruncation(spec);
+            if (missed.isPresent()) {
+                state = ReplicaTruncation.begin(state, spec.members(), missed.getAsLong());
+            }
             directories.index(id, root).clear();
             directories.renew(
                     id,

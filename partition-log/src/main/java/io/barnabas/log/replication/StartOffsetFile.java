@@ -84,9 +84,12 @@ public final class StartOffsetFile {
 
     /** Raises the log start offset, durable on return; a lower offset changes nothing. */
     synchronized void raiseTo(long offset) throws IOException {
-        if (offset <= offset()) {
-            return;
+        if (offset > offset()) {
+            write(offset);
         }
+    }
+
+    private void write(long offset) throws IOException {
         int slot = slots[0] <= slots[1] ? 0 : 1;
         boolean fresh = slots[0] < 0 && slots[1] < 0;
         ByteBuffer bytes = ByteBuffer.allocate(SLOT).putInt(VERSION).putLong(offset);
@@ -107,13 +110,11 @@ public final class StartOffsetFile {
         slots[slot] = offset;
     }
 
-    /** Sets the log start offset, also to a lower one, durable on return; the log must be empty. */
+    /** Sets the log start offset, also to a lower one, by replacing the file; durable on return. The log must be empty. */
     synchronized void moveTo(long offset) throws IOException {
-        files.delete(directory.resolve(NAME));
-        files.syncDirectory(directory);
         slots[0] = -1;
         slots[1] = -1;
-        raiseTo(offset);
+        write(offset);
     }
 
     private static int crcOf(ByteBuffer bytes, int at) {

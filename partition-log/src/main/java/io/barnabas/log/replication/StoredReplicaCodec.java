@@ -12,6 +12,7 @@ import io.barnabas.log.replication.rules.StoredState;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -39,6 +40,7 @@ final class StoredReplicaCodec {
                 .starts()
                 .forEach(start -> message.addHistory(
                         LeaderStart.newBuilder().setEpoch(start.epoch()).setOffset(start.offset())));
+        state.truncateTo().ifPresent(message::setTruncateTo);
         return message.build().toByteArray();
     }
 
@@ -70,7 +72,8 @@ final class StoredReplicaCodec {
                                     members.getGeneration(),
                                     ids(members.getCurrentList()),
                                     ids(members.getNextList()),
-                                    ids(members.getLearnersList()))));
+                                    ids(members.getLearnersList())),
+                            message.hasTruncateTo() ? OptionalLong.of(message.getTruncateTo()) : OptionalLong.empty()));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             throw new IOException("its Raft state cannot be read: " + e.getMessage(), e);
         }

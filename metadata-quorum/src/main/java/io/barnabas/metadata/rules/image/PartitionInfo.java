@@ -3,6 +3,7 @@ package io.barnabas.metadata.rules.image;
 import io.barnabas.metadata.rules.codec.Tag;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One partition as the quorum knows it.
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param reassignment the reassignment that is under way, if there is one
  * @param recovery the last recovery after the partition had lost its majority, if there was one
  * @param tiered the state of the log in the bucket; empty until a leader has reported it
+ * @param truncations the truncations of committed records, oldest first, without those that a later one includes
  */
 public record PartitionInfo(
         int partition,
@@ -25,16 +27,18 @@ public record PartitionInfo(
         PartitionMembers members,
         Optional<Reassignment> reassignment,
         Optional<Recovery> recovery,
-        Optional<TieredLogState> tiered) {
+        Optional<TieredLogState> tiered,
+        List<Truncation> truncations) {
 
     /** The leader of a partition that never had one. */
     public static final int NO_LEADER = -1;
 
     public PartitionInfo {
         replicas = List.copyOf(replicas);
+        truncations = List.copyOf(truncations);
     }
 
-    /** A partition that is not tiered. */
+    /** A partition that is not tiered, and was never truncated. */
     public PartitionInfo(
             int partition,
             List<Integer> replicas,
@@ -43,7 +47,7 @@ public record PartitionInfo(
             PartitionMembers members,
             Optional<Reassignment> reassignment,
             Optional<Recovery> recovery) {
-        this(partition, replicas, leader, leaderEpoch, members, reassignment, recovery, Optional.empty());
+        this(partition, replicas, leader, leaderEpoch, members, reassignment, recovery, Optional.empty(), List.of());
     }
 
     /** A partition whose replicas have all been members since the command of index 0. */
@@ -87,24 +91,34 @@ public record PartitionInfo(
     }
 
     public PartitionInfo withNumber(int number) {
-        return new PartitionInfo(number, replicas, leader, leaderEpoch, members, reassignment, recovery, tiered);
+        return new PartitionInfo(number, replicas, leader, leaderEpoch, members, reassignment, recovery, tiered, truncations);
     }
 
     public PartitionInfo withLeader(int newLeader, int newEpoch) {
-        return new PartitionInfo(partition, replicas, newLeader, newEpoch, members, reassignment, recovery, tiered);
+        return new PartitionInfo(partition, replicas, newLeader, newEpoch, members, reassignment, recovery, tiered, truncations);
     }
 
     public PartitionInfo withReplicas(List<Integer> newReplicas, Optional<Reassignment> change) {
-        return new PartitionInfo(partition, newReplicas, leader, leaderEpoch, members, change, recovery, tiered);
+        return new PartitionInfo(partition, newReplicas, leader, leaderEpoch, members, change, recovery, tiered, truncations);
     }
 
     public PartitionInfo withMembers(PartitionMembers now) {
-        return new PartitionInfo(partition, replicas, leader, leaderEpoch, now, reassignment, recovery, tiered);
+        return new PartitionInfo(partition, replicas, leader, leaderEpoch, now, reassignment, recovery, tiered, truncations);
     }
 
     public PartitionInfo withTiered(TieredLogState state) {
         return new PartitionInfo(
-                partition, replicas, leader, leaderEpoch, members, reassignment, recovery, Optional.of(state));
+                partition, replicas, leader, leaderEpoch, members, reassignment, recovery, Optional.of(state), truncations);
+    }
+
+    /** Returns the partition in a new generation of members, in which its replicas have no records from an offset on. */
+    public PartitionInfo truncatedTo(long offset, long index) {
+        List<Truncation> all = Stream.concat(
+                        truncations.stream().filter(earlier -> earlier.offset() < offset),
+                        Stream.of(new Truncation(index, offset)))
+                .toList();
+        return new PartitionInfo(
+                partition, replicas, leader, leaderEpoch, members.inGeneration(index), reassignment, recovery, tiered, all);
     }
 
     /** Whether the partition was recovered, and has yet to take missing records from the bucket. */
@@ -126,7 +140,8 @@ public record PartitionInfo(
                 new PartitionMembers(index, NO_LEADER, List.of(chosen), List.of(), List.of()),
                 Optional.empty(),
                 Optional.of(new Recovery(node, leaderEpoch, givenUp)),
-                tiered);
+                tiered,
+                truncations);
     }
 
     /**

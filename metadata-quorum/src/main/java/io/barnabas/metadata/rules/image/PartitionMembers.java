@@ -109,6 +109,11 @@ public record PartitionMembers(
         return new PartitionMembers(index, PartitionInfo.NO_LEADER, nowCurrent, nowNext, rest);
     }
 
+    /** Returns the same members in a new generation. */
+    public PartitionMembers inGeneration(long index) {
+        return new PartitionMembers(index, PartitionInfo.NO_LEADER, current, next, learners);
+    }
+
     /** Returns the same members with another name for a node's replica, which starts anew. */
     public PartitionMembers renewed(long index, int node) {
         List<ReplicaName> others =

@@ -1,5 +1,7 @@
 package io.barnabas.log.replication.rules;
 
+import java.util.List;
+
 /** Something that happens to a replica, and that {@link ReplicaRules} decide about. */
 public sealed interface Event {
 
@@ -51,8 +53,18 @@ public sealed interface Event {
     /** The metadata or the manifest of a recovered partition names an epoch: the next leader's epoch must be above it. */
     record EpochKnown(int epoch) implements Event {}
 
-    /** The metadata has changed the partition's members. */
-    record MembersChanged(Members members) implements Event {}
+    /**
+     * The metadata has changed the partition's members.
+     *
+     * @param truncations those of this generation and of earlier ones
+     */
+    record MembersChanged(Members members, List<Truncation> truncations) implements Event {
+
+        /** For a partition that was never truncated. */
+        public MembersChanged(Members members) {
+            this(members, List.of());
+        }
+    }
 
     /** {@code min.insync.replicas} has changed. */
     record MinInsyncReplicasChanged(int minInsyncReplicas) implements Event {}

@@ -66,6 +66,13 @@ public record LeaderHistory(List<Start> starts) {
         return new LeaderHistory(reached.isEmpty() ? List.of(starts.getFirst()) : reached);
     }
 
+    /** Returns the history as it would be if no leader had written a record at or above an offset. */
+    LeaderHistory clampedTo(long offset) {
+        return new LeaderHistory(starts.stream()
+                .map(start -> new Start(start.epoch(), Math.min(start.offset(), offset)))
+                .toList());
+    }
+
     /** Returns the history of a log that begins at an offset, without the epochs that ended before. */
     public LeaderHistory from(long startOffset) {
         int first = 0;

@@ -76,6 +76,9 @@ public final class ReplicaRules {
             long endOffset,
             long highWatermark,
             int minInsyncReplicas) {
+        if (stored.truncateTo().isPresent()) {
+            throw new IllegalArgumentException("the truncation of the log has not finished");
+        }
         return new ReplicaState(
                 self,
                 stored.withHistory(stored.history().upTo(endOffset)),
@@ -160,7 +163,12 @@ public final class ReplicaRules {
                 }
             }
             case Event.EpochKnown(int epoch) -> highestSeenEpoch = Math.max(highestSeenEpoch, epoch);
-            case Event.MembersChanged(Members members) -> membersChanged(members);
+            case Event.MembersChanged(Members members, List<Truncation> truncations) -> {
+                // Only the truncation itself takes a replica into a generation whose log is shorter.
+                if (ReplicaTruncation.dueOffset(stored, truncations).isEmpty()) {
+                    membersChanged(members);
+                }
+            }
             case Event.MinInsyncReplicasChanged(int changed) -> {
                 minInsyncReplicas = changed;
                 count();

@@ -1,5 +1,7 @@
 package io.barnabas.log.replication.rules;
 
+import java.util.OptionalLong;
+
 /**
  * The part of a replica's state that is persisted beside its log.
  *
@@ -7,18 +9,24 @@ package io.barnabas.log.replication.rules;
  *     nothing from leaders of older ones
  * @param history the leader epochs of the log
  * @param members the partition's members, as this replica last heard of them from the metadata
+ * @param truncateTo the offset of a {@link Truncation} that has begun and not finished
  */
-public record StoredState(int currentEpoch, LeaderHistory history, Members members) {
+public record StoredState(int currentEpoch, LeaderHistory history, Members members, OptionalLong truncateTo) {
+
+    /** The state of a replica that can run. */
+    public StoredState(int currentEpoch, LeaderHistory history, Members members) {
+        this(currentEpoch, history, members, OptionalLong.empty());
+    }
 
     StoredState withEpoch(int epoch) {
-        return new StoredState(epoch, history, members);
+        return new StoredState(epoch, history, members, truncateTo);
     }
 
     StoredState withHistory(LeaderHistory changed) {
-        return new StoredState(currentEpoch, changed, members);
+        return new StoredState(currentEpoch, changed, members, truncateTo);
     }
 
     StoredState withMembers(Members changed) {
-        return new StoredState(currentEpoch, history, changed);
+        return new StoredState(currentEpoch, history, changed, truncateTo);
     }
 }

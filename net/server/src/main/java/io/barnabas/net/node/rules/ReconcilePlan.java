@@ -3,6 +3,7 @@ package io.barnabas.net.node.rules;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.replication.rules.Members;
 import io.barnabas.log.replication.rules.ReplicaId;
+import io.barnabas.log.replication.rules.Truncation;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -159,7 +160,10 @@ public record ReconcilePlan(List<Action> actions) {
                     partition.recovery().map(PartitionInfo.Recovery::epoch).orElse(0),
                     partition.needsRepairFromBucket()
                             ? config.with(config.tiering().needingRepair())
-                            : config));
+                            : config,
+                    partition.truncations().stream()
+                            .map(truncation -> new Truncation(truncation.generation(), truncation.offset()))
+                            .toList()));
         }
 
         private List<PartitionSpec.Peer> peers(List<Integer> replicas) {

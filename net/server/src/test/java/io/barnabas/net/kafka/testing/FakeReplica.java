@@ -10,6 +10,7 @@ import io.barnabas.log.ReadOutcome;
 import io.barnabas.log.RecordValidator;
 import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.TrimOutcome;
+import io.barnabas.log.TruncationPoint;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.BatchIntake;
@@ -187,6 +188,11 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
     public synchronized void trim(long newStart) {
         logStartOffset = newStart;
         changed();
+    }
+
+    @Override
+    public CompletableFuture<TruncationPoint> truncationPoint(long forkOffset) {
+        return CompletableFuture.completedFuture(new TruncationPoint.NotReady("a fake log is never truncated"));
     }
 
     @Override
