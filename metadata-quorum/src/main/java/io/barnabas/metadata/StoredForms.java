@@ -91,7 +91,8 @@ final class StoredForms {
         }
 
         PartitionInfo info(int number) {
-            return new PartitionInfo(number, replicas, leader, leaderEpoch, members, reassignment, recovery, tiered, truncations);
+            return new PartitionInfo(
+                    number, replicas, leader, leaderEpoch, members, reassignment, recovery, tiered, truncations);
         }
     }
 

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.Outcome;
+import io.barnabas.metadata.rules.PartitionTruncation;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.DelegationToken;
@@ -239,6 +240,8 @@ class GoldenMetadataTest {
                         new MetadataCommand.EndBalanceRun(2),
                         CREATE_LINK,
                         new LinkCommand.CreateReversingLink(CREATE_LINK, LINK.mirrors()),
+                        new LinkCommand.TruncatePartitions(LINK.ref(), List.of(new PartitionTruncation(ID, 1, 7, 600))),
+                        new LinkCommand.ReplaceMirrorTopic(LINK.ref(), ID, new UUID(1, 2), List.of(7L, 8L)),
                         new LinkCommand.UpdateLink(LINK.ref(), LINK.definition()),
                         new LinkCommand.SetLinkPaused(LINK.ref(), true, 9),
                         new LinkCommand.DeleteLink(LINK.ref()),
@@ -396,6 +399,10 @@ class GoldenMetadataTest {
         samples.add(new GoldenBytes.Sample("Image.RetiredNodeId", grown, ImageCodec.encode(grown), ImageCodec::decode));
         MetadataImage linked = image().withFeatureLevel(8).withLink(LINK);
         samples.add(new GoldenBytes.Sample("Image.Link", linked, ImageCodec.encode(linked), ImageCodec::decode));
+        MetadataImage truncated = image().withFeatureLevel(8)
+                .withPartition(ID, image().partition(ID, 0).orElseThrow().truncatedTo(600, 9));
+        samples.add(new GoldenBytes.Sample(
+                "Image.Truncation", truncated, ImageCodec.encode(truncated), ImageCodec::decode));
         for (CommandReply reply : List.of(
                 new CommandReply.NodeId(4),
                 new CommandReply.Done(),

@@ -106,4 +106,24 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
             @Tag(1) Link.Ref link,
             @Tag(2) Map<UUID, List<Long>> forkOffsets,
             @Tag(3) long nowMs) implements OfLink {}
+
+    /**
+     * Removes committed records from the end of partitions of a reversing link; see {@link TruncationRules}. A partition whose
+     * generation has changed is left out, and the proposer asks its leader again.
+     */
+    @Tag(90)
+    record TruncatePartitions(@Tag(1) Link.Ref link, @Tag(2) List<PartitionTruncation> partitions) implements OfLink {}
+
+    /**
+     * Replaces a topic of a reversing link by an empty one with the same name, settings and nodes.
+     *
+     * @param newTopicId random, drawn by the proposer
+     * @param generations for each partition, the generation of members in which its leader has named the end of its log
+     */
+    @Tag(91)
+    record ReplaceMirrorTopic(
+            @Tag(1) Link.Ref link,
+            @Tag(2) UUID topicId,
+            @Tag(3) UUID newTopicId,
+            @Tag(4) List<Long> generations) implements OfLink {}
 }

@@ -52,6 +52,8 @@ public final class LinkRules {
             case LinkCommand.UpdateMirrorTopic update -> MirrorTopicRules.update(image, link, update, index);
             case LinkCommand.ReleaseMirrorTopics release -> MirrorTopicRules.release(image, link, release.topicIds());
             case LinkCommand.CheckpointLink stored -> checkpoint(image, link, stored.checkpoint());
+            case LinkCommand.TruncatePartitions truncate -> TruncationRules.truncate(image, link, truncate, index);
+            case LinkCommand.ReplaceMirrorTopic replace -> TruncationRules.replace(image, link, replace, index);
             case LinkCommand.FailOverLink failOver -> failOver(image, link, failOver, index);
         };
     }

@@ -319,8 +319,7 @@ public final class MetadataRules {
         return new Replicas.Chosen(lists);
     }
 
-    static List<PartitionInfo> partitions(
-            MetadataImage image, int firstNumber, List<List<Integer>> lists, long index) {
+    static List<PartitionInfo> partitions(MetadataImage image, int firstNumber, List<List<Integer>> lists, long index) {
         List<PartitionInfo> partitions = new ArrayList<>(lists.size());
         // Partitions on the same nodes share their replica list and their members.
         Map<List<Integer>, PartitionInfo> first = new HashMap<>();

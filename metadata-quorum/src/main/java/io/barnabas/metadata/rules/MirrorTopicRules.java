@@ -90,6 +90,9 @@ public final class MirrorTopicRules {
             // The fork offsets of an earlier failover say nothing about the topic from now on.
             next = next.withLinks(next.links().withoutTopic(entry.getKey()))
                     .withTopic(topic.get().withConfigs(follows, List.of()));
+            if (link.state() == Link.State.REVERSING) {
+                next = TruncationRules.seal(next, entry.getKey(), index);
+            }
             grown = grown.withMirror(
                     entry.getKey(), new MirrorTopic(mirror.sourceTopicId(), index, mirror.forkOffsets()));
         }

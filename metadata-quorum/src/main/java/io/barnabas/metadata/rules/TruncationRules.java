@@ -1,6 +1,8 @@
 package io.barnabas.metadata.rules;
 
+import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -9,7 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Removes committed records from the end of partitions, for the reversal of a link. A topic is first {@linkplain #seal sealed};
+ * Removes committed records from the end of partitions, for the reversal of a link. A topic is first sealed;
  * its leaders then say where their logs end, and in which generation of members. A truncation names that generation, and has no
  * effect in another one. So it removes no record that the leader's answer did not cover, and a repeated one removes nothing.
  */
@@ -21,7 +23,7 @@ public final class TruncationRules {
      * Begins a new generation of members in all partitions of a topic that the same command closes to clients. Once a majority
      * has stored that generation, a replica that does not know of the closing can neither be elected nor commit.
      */
-    public static MetadataImage seal(MetadataImage image, UUID topicId, long index) {
+    static MetadataImage seal(MetadataImage image, UUID topicId, long index) {
         TopicInfo topic = image.topic(topicId).orElseThrow();
         List<PartitionInfo> sealed = topic.partitions().stream()
                 .map(partition -> partition.withMembers(partition.members().inGeneration(index)))
@@ -30,66 +32,73 @@ public final class TruncationRules {
     }
 
     /**
-     * Whether a topic must be {@linkplain #replace replaced} instead of truncated. Its directory in the bucket is named after its
+     * Whether a topic must be replaced instead of truncated. Its directory in the bucket is named after its
      * id, and must never have the records of two histories.
      */
     public static boolean needsNewId(TopicInfo topic) {
         return TieredLogRules.mayBeUploaded(topic);
     }
 
-    /** Truncates partitions of sealed topics, and leaves out those whose generation has changed. */
-    static Outcome truncate(MetadataImage image, List<PartitionTruncation> truncations, long index) {
+    static Outcome truncate(MetadataImage image, Link link, LinkCommand.TruncatePartitions command, long index) {
         MetadataImage next = image;
-        for (PartitionTruncation wanted : truncations) {
-            Optional<PartitionInfo> partition = next.partition(wanted.topicId(), wanted.partition());
-            if (partition.isEmpty()) {
-                return new Outcome.Refused(
-                        Refusal.UNKNOWN_TOPIC,
-                        "no topic " + wanted.topicId() + " has a partition " + wanted.partition());
+        for (PartitionTruncation wanted : command.partitions()) {
+            Optional<Outcome> refusal = refusal(link, wanted.topicId());
+            if (refusal.isPresent()) {
+                return refusal.get();
             }
             TopicInfo topic = next.topic(wanted.topicId()).orElseThrow();
+            Optional<PartitionInfo> partition = topic.partition(wanted.partition());
             if (needsNewId(topic)) {
-                return invalid("topic '" + topic.name() + "' is uploaded to the bucket, and cannot be truncated");
+                return LinkRules.invalid(
+                        "topic '" + topic.name() + "' is uploaded to the bucket, and cannot be truncated");
             }
-            if (wanted.offset() < 0) {
-                return invalid("a partition cannot be truncated to offset " + wanted.offset());
+            if (partition.isEmpty() || wanted.offset() < 0) {
+                return LinkRules.invalid("topic '" + topic.name() + "' has no partition " + wanted.partition()
+                        + " with an offset " + wanted.offset());
             }
             if (partition.get().members().generation() == wanted.generation()) {
                 next = next.withPartition(topic.id(), partition.get().truncatedTo(wanted.offset(), index));
             }
         }
-        return new Outcome.Changed(next, new CommandReply.Done());
+        return LinkRules.done(next);
     }
 
-    /**
-     * Replaces a sealed topic by an empty one with the same name, settings and nodes.
-     *
-     * @param generations for each partition, the generation in which its leader has named the end of its log
-     */
-    static Outcome replace(MetadataImage image, UUID topicId, UUID newTopicId, List<Long> generations, long index) {
-        Optional<TopicInfo> found = image.topic(topicId);
-        if (found.isEmpty()) {
-            return new Outcome.Refused(Refusal.UNKNOWN_TOPIC, "no topic has the id " + topicId);
+    static Outcome replace(MetadataImage image, Link link, LinkCommand.ReplaceMirrorTopic command, long index) {
+        Optional<Outcome> refusal = refusal(link, command.topicId());
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
-        TopicInfo topic = found.get();
-        if (image.topic(newTopicId).isPresent()) {
-            return new Outcome.Refused(Refusal.TOPIC_ALREADY_EXISTS, "a topic has the id " + newTopicId + " already");
+        UUID newId = command.newTopicId();
+        if (image.topic(newId).isPresent()) {
+            return new Outcome.Refused(Refusal.TOPIC_ALREADY_EXISTS, "a topic has the id " + newId + " already");
         }
-        List<Long> present = topic.partitions().stream()
+        TopicInfo topic = image.topic(command.topicId()).orElseThrow();
+        List<Long> generations = topic.partitions().stream()
                 .map(PartitionInfo::members)
                 .map(PartitionMembers::generation)
                 .toList();
-        if (!present.equals(generations)) {
-            return invalid("the replicas of topic '" + topic.name() + "' have changed meanwhile");
+        if (!generations.equals(command.generations())) {
+            return LinkRules.invalid("the replicas of topic '" + topic.name() + "' have changed meanwhile; try again");
         }
         List<List<Integer>> replicas =
                 topic.partitions().stream().map(PartitionInfo::wanted).toList();
         TopicInfo empty = new TopicInfo(
-                newTopicId, topic.name(), MetadataRules.partitions(image, 0, replicas, index), topic.configs());
-        return new Outcome.Changed(image.withoutTopic(topic).withTopic(empty), new CommandReply.Done());
+                newId, topic.name(), MetadataRules.partitions(image, 0, replicas, index), topic.configs());
+        MirrorTopic old = link.mirror(topic.id()).orElseThrow();
+        MirrorTopic mirror = new MirrorTopic(old.sourceTopicId(), index, old.forkOffsets());
+        return LinkRules.done(image.withoutTopic(topic)
+                .withTopic(empty)
+                .withLink(link.withoutMirror(topic.id()).withMirror(newId, mirror)));
     }
 
-    private static Outcome invalid(String message) {
-        return new Outcome.Refused(Refusal.INVALID_REQUEST, message);
+    /** Only the topics of a reversing link are sealed. */
+    private static Optional<Outcome> refusal(Link link, UUID topicId) {
+        if (link.state() != Link.State.REVERSING) {
+            return Optional.of(LinkRules.wrongState(link, "truncated"));
+        }
+        return link.mirror(topicId).isPresent()
+                ? Optional.empty()
+                : Optional.of(new Outcome.Refused(
+                        Refusal.UNKNOWN_TOPIC, "link '" + link.name() + "' has no topic with the id " + topicId));
     }
 }

@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.metadata.rules.image.Truncation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,65 @@ class LinkRulesTest {
         accept(new LinkCommand.UpdateMirrorTopic(ref("paris"), orders().id(), 3, Map.of(), List.of("a", "follows")));
         assertThat(orders().partitions()).hasSize(3);
         assertThat(orders().configs()).isEqualTo(Map.of("follows", "there/t1"));
+    }
+
+    @Test
+    void aTruncationCountsOnlyInTheGenerationOfTheLeadersAnswer() {
+        long open = generation(0);
+        assertThat(refusal(truncation("paris", open, 50))).contains("is active, so it cannot be truncated");
+        reverse();
+        long sealed = generation(0);
+        assertThat(sealed).isGreaterThan(open);
+        accept(truncation("back", open, 50));
+        assertThat(orders().partitions().getFirst().truncations()).isEmpty();
+
+        accept(truncation("back", sealed, 50));
+        Truncation first = new Truncation(image.index(), 50);
+        accept(truncation("back", sealed, 50));
+        assertThat(generation(0)).isEqualTo(first.generation());
+        assertThat(generation(1)).isEqualTo(sealed);
+        assertThat(refusal(truncation("back", generation(0), -1))).contains("offset -1");
+
+        accept(truncation("back", generation(0), 70));
+        assertThat(orders().partitions().getFirst().truncations())
+                .containsExactly(first, new Truncation(image.index(), 70));
+        accept(truncation("back", generation(0), 50));
+        assertThat(orders().partitions().getFirst().truncations()).containsExactly(new Truncation(image.index(), 50));
+    }
+
+    @Test
+    void anUploadedTopicGetsANewIdInsteadOfATruncation() {
+        accept(new MetadataCommand.AlterConfigs(ORDERS, Map.of("remote.storage.enable", "true"), List.of()));
+        reverse();
+        TopicInfo old = orders();
+        long sealed = generation(0);
+        UUID id = UUID.randomUUID();
+        assertThat(refusal(truncation("back", sealed, 50))).contains("uploaded to the bucket");
+        assertThat(refusal(new LinkCommand.ReplaceMirrorTopic(ref("back"), old.id(), id, List.of(sealed, sealed - 1))))
+                .contains("have changed meanwhile");
+
+        LinkCommand replace = new LinkCommand.ReplaceMirrorTopic(ref("back"), old.id(), id, List.of(sealed, sealed));
+        accept(replace);
+        assertThat(orders().id()).isEqualTo(id);
+        assertThat(orders().configs()).isEqualTo(old.configs());
+        assertThat(orders().partitions()).hasSize(2);
+        assertThat(link("back").mirrors())
+                .isEqualTo(Map.of(id, new MirrorTopic("t9", image.index(), List.of(100L, 200L))));
+        assertThat(refusal(replace)).contains("has no topic with the id");
+    }
+
+    private void reverse() {
+        accept(new LinkCommand.DeleteLink(ref("paris")));
+        accept(reversing("back"));
+    }
+
+    private long generation(int partition) {
+        return orders().partitions().get(partition).members().generation();
+    }
+
+    private LinkCommand truncation(String link, long generation, long offset) {
+        return new LinkCommand.TruncatePartitions(
+                ref(link), List.of(new PartitionTruncation(orders().id(), 0, generation, offset)));
     }
 
     @Test

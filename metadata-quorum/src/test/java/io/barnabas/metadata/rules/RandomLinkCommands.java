@@ -24,7 +24,7 @@ final class RandomLinkCommands {
     LinkCommand next(MetadataImage image) {
         Link.Ref link = any(image.links().all()).map(Link::ref).orElseGet(() -> new Link.Ref(id(), 3));
         UUID topic = any(image.topicNames().keySet()).orElseGet(this::id);
-        return switch (random.nextInt(12)) {
+        return switch (random.nextInt(14)) {
             case 0, 1 -> create();
             case 2 -> new LinkCommand.CreateReversingLink(create(), Map.of(topic, new MirrorTopic("t", 0, offsets())));
             case 3 -> new LinkCommand.UpdateLink(link, definition());
@@ -38,6 +38,12 @@ final class RandomLinkCommands {
                 new LinkCommand.CheckpointLink(
                         link, LinkCheckpoint.of(random.nextInt(100), Map.of(topic, 5L, id(), 9L), Map.of("users", 7L)));
             case 9 -> new LinkCommand.FailOverLink(link, Map.of(topic, offsets()), random.nextInt(100));
+            case 12 ->
+                new LinkCommand.TruncatePartitions(
+                        link,
+                        List.of(new PartitionTruncation(
+                                topic, 0, generations(image, topic).getFirst(), random.nextInt(-1, 100))));
+            case 13 -> new LinkCommand.ReplaceMirrorTopic(link, topic, id(), generations(image, topic));
             default ->
                 new LinkCommand.AddMirrorTopic(
                         link,
@@ -62,6 +68,14 @@ final class RandomLinkCommands {
                 new LinkSource("source-" + random.nextInt(2), List.of("host:9092"), Map.of(key(), "secret")),
                 random.nextBoolean() ? List.of() : List.of("^topic"),
                 random.nextBoolean() ? Optional.empty() : Optional.of(random.nextInt(4)));
+    }
+
+    private static List<Long> generations(MetadataImage image, UUID topicId) {
+        return image.topic(topicId)
+                .map(topic -> topic.partitions().stream()
+                        .map(partition -> partition.members().generation())
+                        .toList())
+                .orElse(List.of(1L));
     }
 
     private List<Long> offsets() {

@@ -266,13 +266,15 @@ public final class ReplicaHost implements PartitionHost {
     /** Stops a replica and opens it again, which carries out the truncation. */
     private CompletableFuture<PartitionReplica> truncate(PartitionSpec spec) {
         UUID id = spec.partitionId();
-        return moves.cancel(id).thenCompose(settled -> stop(id)).thenApplyAsync(
-                stopped -> {
-                    LocalReplica replica = opener.openFromDisk(id);
-                    replica.configure(spec);
-                    return replica;
-                },
-                blocking);
+        return moves.cancel(id)
+                .thenCompose(settled -> stop(id))
+                .thenApplyAsync(
+                        stopped -> {
+                            LocalReplica replica = opener.openFromDisk(id);
+                            replica.configure(spec);
+                            return replica;
+                        },
+                        blocking);
     }
 
     /** Whether the replica with this id is, or was, on this node's disks. */

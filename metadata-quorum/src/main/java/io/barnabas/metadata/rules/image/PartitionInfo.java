@@ -91,24 +91,36 @@ public record PartitionInfo(
     }
 
     public PartitionInfo withNumber(int number) {
-        return new PartitionInfo(number, replicas, leader, leaderEpoch, members, reassignment, recovery, tiered, truncations);
+        return new PartitionInfo(
+                number, replicas, leader, leaderEpoch, members, reassignment, recovery, tiered, truncations);
     }
 
     public PartitionInfo withLeader(int newLeader, int newEpoch) {
-        return new PartitionInfo(partition, replicas, newLeader, newEpoch, members, reassignment, recovery, tiered, truncations);
+        return new PartitionInfo(
+                partition, replicas, newLeader, newEpoch, members, reassignment, recovery, tiered, truncations);
     }
 
     public PartitionInfo withReplicas(List<Integer> newReplicas, Optional<Reassignment> change) {
-        return new PartitionInfo(partition, newReplicas, leader, leaderEpoch, members, change, recovery, tiered, truncations);
+        return new PartitionInfo(
+                partition, newReplicas, leader, leaderEpoch, members, change, recovery, tiered, truncations);
     }
 
     public PartitionInfo withMembers(PartitionMembers now) {
-        return new PartitionInfo(partition, replicas, leader, leaderEpoch, now, reassignment, recovery, tiered, truncations);
+        return new PartitionInfo(
+                partition, replicas, leader, leaderEpoch, now, reassignment, recovery, tiered, truncations);
     }
 
     public PartitionInfo withTiered(TieredLogState state) {
         return new PartitionInfo(
-                partition, replicas, leader, leaderEpoch, members, reassignment, recovery, Optional.of(state), truncations);
+                partition,
+                replicas,
+                leader,
+                leaderEpoch,
+                members,
+                reassignment,
+                recovery,
+                Optional.of(state),
+                truncations);
     }
 
     /** Returns the partition in a new generation of members, in which its replicas have no records from an offset on. */
@@ -118,7 +130,15 @@ public record PartitionInfo(
                         Stream.of(new Truncation(index, offset)))
                 .toList();
         return new PartitionInfo(
-                partition, replicas, leader, leaderEpoch, members.inGeneration(index), reassignment, recovery, tiered, all);
+                partition,
+                replicas,
+                leader,
+                leaderEpoch,
+                members.inGeneration(index),
+                reassignment,
+                recovery,
+                tiered,
+                all);
     }
 
     /** Whether the partition was recovered, and has yet to take missing records from the bucket. */
