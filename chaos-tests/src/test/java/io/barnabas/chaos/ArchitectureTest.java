@@ -37,19 +37,20 @@ class ArchitectureTest {
                         | node.settings   | kafka config security.access security.login text raft frame tls (root)
                         | node.rules      |
             handlers    | api             | health schema share kafka storage config client telemetry security.access
-                        |                 | security.login security.quota text frame (root) balance offsets
+                        |                 | security.login security.quota text frame (root) balance offsets link.status
                         | http            | metrics health schema share topic kafka config client manual telemetry
                         |                 | security.access security.login text proto tls (root) schema.rules
                         |                 | schema.format balance
-            services    | metrics         | health balance kafka config client security.access tls
+            services    | metrics         | health balance kafka config client security.access tls link.status link.report
                         | balance         | kafka config client text (root)
-                        | health          | backup kafka config client security.access text
+                        | health          | backup kafka config client security.access text link.status link.report
                         | backup          | kafka storage config client security.access (root)
                         | schema          | topic kafka config security.access (root) schema.cache schema.rules
                         |                 | schema.format
                         | share           | topic kafka config
                         | topic           | kafka storage config client (root)
                         | transaction     | kafka proto (root)
+            links       | link.status     | kafka config client text link.report
             connections | kafka           | config client telemetry security.access security.login security.quota text
                         |                 | proto frame tls (root) offsets link.report
             copies      | mirror          | compare client text (root)

@@ -94,6 +94,7 @@ public final class DynamicKeys {
         all.keySet().removeIf(COARSE_TIME.asPredicate());
         all.putAll(ONLY_DYNAMIC.settings());
         all.putAll(BalanceKeys.BALANCING.settings());
+        all.putAll(LinkKeys.LINKS.settings());
         Stream.of(
                         NodeKeys.MAX_CONNECTIONS,
                         NodeKeys.MAX_CONNECTIONS_PER_IP,

@@ -322,6 +322,7 @@ public final class NodeKeys {
             STORAGE,
             REPLICATION,
             BalanceKeys.BALANCING,
+            LinkKeys.LINKS,
             PRODUCERS,
             GroupConfigs.COORDINATOR,
             GroupConfigs.STREAMS_GROUPS,

@@ -11,13 +11,17 @@ import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.config.BalanceKeys;
 import io.barnabas.net.health.rules.ClusterLayout;
 import io.barnabas.net.health.rules.HealthRule;
+import io.barnabas.net.health.rules.LinkFindings;
 import io.barnabas.net.health.rules.Observation;
 import io.barnabas.net.health.rules.RecoveryFindings;
 import io.barnabas.net.health.rules.Verdict;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.link.status.LinkSurvey;
+import io.barnabas.net.link.status.rules.LinkStatus;
 import io.barnabas.net.security.access.Access;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -40,15 +44,19 @@ public final class HealthCheck {
 
     private final Broker broker;
     private final Survey survey;
+    private final LinkSurvey links;
 
     /** The survey that has been requested and has not begun. */
-    private @Nullable CompletableFuture<Observation> next;
+    private @Nullable CompletableFuture<Seen> next;
 
     private boolean isRunning;
+
+    private record Seen(Observation cluster, List<LinkStatus> links) {}
 
     public HealthCheck(Broker broker) {
         this.broker = broker;
         this.survey = new Survey(this::layout, this::ask);
+        this.links = new LinkSurvey(broker);
     }
 
     /** Returns the verdict on what a user may see: everything with the right to describe the cluster, else their topics. */
@@ -56,16 +64,17 @@ public final class HealthCheck {
         Access access = user.quietly();
         return observe()
                 .thenApply(seen -> access.allowsCluster(Operation.DESCRIBE)
-                        ? HealthRule.verdict(seen)
+                        ? HealthRule.verdict(seen.cluster())
+                                .with(LinkFindings.of(seen.links()))
                                 .with(RecoveryFindings.of(
                                         RecoveryState.of(broker.quorum().image())
                                                 .returned(),
                                         System.currentTimeMillis()))
                         : HealthRule.verdict(
-                                seen.restrictedTo(topic -> access.allowsTopic(Operation.DESCRIBE, topic))));
+                                seen.cluster().restrictedTo(topic -> access.allowsTopic(Operation.DESCRIBE, topic))));
     }
 
-    private synchronized CompletableFuture<Observation> observe() {
+    private synchronized CompletableFuture<Seen> observe() {
         if (next == null) {
             next = new CompletableFuture<>();
         }
@@ -77,17 +86,18 @@ public final class HealthCheck {
     }
 
     private void run() {
-        for (CompletableFuture<Observation> wanted = take(); wanted != null; wanted = take()) {
+        for (CompletableFuture<Seen> wanted = take(); wanted != null; wanted = take()) {
             try {
-                wanted.complete(survey.observe());
+                CompletableFuture<List<LinkStatus>> ofLinks = links.all();
+                wanted.complete(new Seen(survey.observe(), ofLinks.join()));
             } catch (InterruptedException | RuntimeException e) {
                 wanted.completeExceptionally(e);
             }
         }
     }
 
-    private synchronized @Nullable CompletableFuture<Observation> take() {
-        CompletableFuture<Observation> wanted = next;
+    private synchronized @Nullable CompletableFuture<Seen> take() {
+        CompletableFuture<Seen> wanted = next;
         next = null;
         isRunning = wanted != null;
         return wanted;

@@ -6,18 +6,22 @@ import io.barnabas.net.health.rules.Finding;
 import io.barnabas.net.health.rules.Severity;
 import io.barnabas.net.health.rules.Verdict;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.link.status.LinkSurvey;
+import io.barnabas.net.link.status.rules.LinkStatus;
 import io.barnabas.net.security.access.Access;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The metrics of the health verdict. Only the leader of the metadata quorum computes it; the other nodes report zeros, so that
+ * The metrics of the health verdict and of links. Only the leader of the metadata quorum computes it; the other nodes report zeros, so that
  * the sum over all nodes is the cluster.
  */
 final class HealthMetrics {
@@ -36,12 +40,14 @@ final class HealthMetrics {
             null);
 
     private final HealthCheck health;
+    private final LinkSurvey links;
 
     /** The verdict of the last scrape, which stands in when the next one takes too long. */
     private volatile Optional<Verdict> last = Optional.empty();
 
     HealthMetrics(Broker broker) {
         this.health = new HealthCheck(broker);
+        this.links = new LinkSurvey(broker);
     }
 
     /** Returns the metrics; they have no values while a new leader of the quorum has no verdict yet. */
@@ -57,6 +63,9 @@ final class HealthMetrics {
                 "barnabas_health_findings",
                 "Findings of the health verdict by their kind, reported by the leader of the metadata quorum",
                 "kind");
+        // This survey has a shorter timeout than the verdict, and runs beside it.
+        CompletableFuture<List<LinkStatus>> ofLinks =
+                isController ? links.all() : CompletableFuture.completedFuture(List.of());
         verdict(isController).ifPresent(verdict -> {
             offline.add(verdict.partitions().offline());
             partitions.add(verdict.partitions().online(), "online");
@@ -71,7 +80,10 @@ final class HealthMetrics {
                         VerdictJson.label(kind));
             }
         });
-        return List.of(offline.gauge(), partitions.gauge(), findings.gauge());
+        return Stream.concat(
+                        Stream.of(offline.gauge(), partitions.gauge(), findings.gauge()),
+                        LinkMetrics.of(ofLinks.join()).stream())
+                .toList();
     }
 
     private Optional<Verdict> verdict(boolean isController) {

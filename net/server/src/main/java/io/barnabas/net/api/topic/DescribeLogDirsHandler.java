@@ -13,6 +13,7 @@ import io.barnabas.net.health.NodeReports;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.RequestContext;
+import io.barnabas.net.link.status.NodeLinkReports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -48,6 +50,10 @@ public final class DescribeLogDirsHandler
             RequestContext context, DescribeLogDirsRequestData request) {
         if (Loads.isAskedFor(request)) {
             return CompletableFuture.completedFuture(Loads.answer(broker));
+        }
+        Optional<UUID> link = NodeLinkReports.linkIn(request);
+        if (link.isPresent()) {
+            return CompletableFuture.completedFuture(NodeLinkReports.answer(broker, link.get()));
         }
         Map<Path, DescribeLogDirsResult> results = new LinkedHashMap<>();
         for (LogDirectoryStatus directory : broker.partitions().directories()) {

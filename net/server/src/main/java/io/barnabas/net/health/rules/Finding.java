@@ -32,6 +32,9 @@ public record Finding(
         INTERNAL_TOPIC_UNREPLICATED,
         RECOVERED_UNREPLICATED,
         SHUT_OUT_NODE,
+        LINK_BEHIND,
+        LINK_STOPPED,
+        LINK_PROBLEM,
         /** A problem of the connection from a command to the nodes, or a kind of a later release. */
         @JsonEnumDefaultValue
         OTHER

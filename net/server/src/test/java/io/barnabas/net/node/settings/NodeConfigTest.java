@@ -87,6 +87,7 @@ class NodeConfigTest {
                         Map.entry("balance.disk.max.percent", "80"),
                         Map.entry("balance.manual.hold.ms", "86400000"),
                         Map.entry("balance.traffic.window.ms", "3600000"),
+                        Map.entry("link.lag.max.ms", "60000"),
                         Map.entry("leader.imbalance.check.interval.seconds", "300"),
                         Map.entry("log.flush", "sync"),
                         Map.entry("log.flush.interval.ms", "1000"),
