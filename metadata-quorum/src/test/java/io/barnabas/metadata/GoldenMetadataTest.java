@@ -75,7 +75,8 @@ class GoldenMetadataTest {
             Link.State.FAILED_OVER,
             9,
             Map.of(ID, new MirrorTopic("t", 5, List.of(600L, -1L))),
-            new LinkCheckpoint(6, 8, Map.of(ID, 2L), Map.of("groups", 3L)));
+            new LinkCheckpoint(6, 8, Map.of(ID, 2L), Map.of("groups", 3L)),
+            Set.of());
     private static final LinkCommand.CreateLink CREATE_LINK =
             new LinkCommand.CreateLink(LINK.id(), LINK.name(), LINK.definition(), 9);
     private static final DelegationToken TOKEN =
@@ -251,6 +252,17 @@ class GoldenMetadataTest {
                                 "t",
                                 true),
                         new LinkCommand.UpdateMirrorTopic(LINK.ref(), ID, 4, Map.of("a", "1"), List.of("b")),
+                        new LinkCommand.MirrorItems(
+                                LINK.ref(),
+                                List.of("user:a"),
+                                List.of("user:b"),
+                                new LinkCommand.ItemChanges(
+                                        List.of(new MetadataCommand.UserChange("a", "m", Optional.of("p"))),
+                                        List.of(),
+                                        List.of(),
+                                        List.of(),
+                                        List.of(new MetadataCommand.AlterConfigs(
+                                                new ConfigResource.Group("g"), Map.of("a", "b"), List.of())))),
                         new LinkCommand.ReleaseMirrorTopics(LINK.ref(), List.of(ID)),
                         new LinkCommand.CheckpointLink(LINK.ref(), LINK.checkpoint()),
                         new LinkCommand.FailOverLink(LINK.ref(), Map.of(ID, List.of(600L, -1L)), 9),

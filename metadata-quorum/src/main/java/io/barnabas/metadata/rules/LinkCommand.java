@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules;
 
+import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.codec.Tag;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
@@ -77,6 +78,7 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
      *
      * @param partitions the least number of partitions that the topic has afterwards
      * @param set overrides, already validated by the proposer
+     * @param assignments as in {@link MetadataCommand.CreatePartitions}
      */
     @Tag(86)
     record UpdateMirrorTopic(
@@ -84,8 +86,57 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
             @Tag(2) UUID topicId,
             @Tag(3) int partitions,
             @Tag(4) Map<String, String> set,
-            @Tag(5) List<String> unset)
+            @Tag(5) List<String> unset,
+            @Tag(6) List<List<Integer>> assignments)
+            implements OfLink {
+
+        /** Leaves the placement of new partitions to the quorum. */
+        public UpdateMirrorTopic(
+                Link.Ref link, UUID topicId, int partitions, Map<String, String> set, List<String> unset) {
+            this(link, topicId, partitions, set, unset, List.of());
+        }
+    }
+
+    /**
+     * Changes users, ACLs, quotas and settings of groups for an active link, and in the same step its {@link Link#items}.
+     *
+     * @param claimed the keys of the items that belong to the link from now on
+     * @param released the keys of those that no longer do
+     */
+    @Tag(100)
+    record MirrorItems(
+            @Tag(1) Link.Ref link,
+            @Tag(2) List<String> claimed,
+            @Tag(3) List<String> released,
+            @Tag(4) ItemChanges changes)
             implements OfLink {}
+
+    /** The changes of {@link MirrorItems}, already validated by the proposer. */
+    record ItemChanges(
+            @Tag(1) List<MetadataCommand.UserChange> users,
+            @Tag(2) List<AccessRule> addedAcls,
+            @Tag(3) List<AccessRule> removedAcls,
+            @Tag(4) List<MetadataCommand.QuotaChange> quotas,
+            @Tag(5) List<MetadataCommand.AlterConfigs> groupSettings) {
+
+        public static final ItemChanges NONE = ofUsers(List.of());
+
+        public static ItemChanges ofUsers(List<MetadataCommand.UserChange> users) {
+            return new ItemChanges(users, List.of(), List.of(), List.of(), List.of());
+        }
+
+        public static ItemChanges ofAcls(List<AccessRule> added, List<AccessRule> removed) {
+            return new ItemChanges(List.of(), added, removed, List.of(), List.of());
+        }
+
+        public static ItemChanges ofQuotas(List<MetadataCommand.QuotaChange> quotas) {
+            return new ItemChanges(List.of(), List.of(), List.of(), quotas, List.of());
+        }
+
+        public static ItemChanges ofGroupSettings(List<MetadataCommand.AlterConfigs> settings) {
+            return new ItemChanges(List.of(), List.of(), List.of(), List.of(), settings);
+        }
+    }
 
     /** Takes topics out of a link. They keep their records and stay read-only. */
     @Tag(87)

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -50,6 +51,7 @@ public final class LinkRules {
             case LinkCommand.DeleteLink _ -> done(image.withLinks(image.links().without(link)));
             case LinkCommand.AddMirrorTopic add -> MirrorTopicRules.add(image, link, add, index);
             case LinkCommand.UpdateMirrorTopic update -> MirrorTopicRules.update(image, link, update, index);
+            case LinkCommand.MirrorItems items -> MirrorItemRules.apply(image, link, items, index);
             case LinkCommand.ReleaseMirrorTopics release -> MirrorTopicRules.release(image, link, release.topicIds());
             case LinkCommand.CheckpointLink stored -> checkpoint(image, link, stored.checkpoint());
             case LinkCommand.TruncatePartitions truncate -> TruncationRules.truncate(image, link, truncate, index);
@@ -109,7 +111,8 @@ public final class LinkRules {
                 state,
                 create.nowMs(),
                 Map.of(),
-                LinkCheckpoint.NONE);
+                LinkCheckpoint.NONE,
+                Set.of());
         return MirrorTopicRules.close(image.withLink(link), link, topics, index);
     }
 

@@ -118,7 +118,7 @@ public final class MirrorTopicRules {
                 mirror.get().sourceTopicId(), index, mirror.get().forkOffsets());
         return MetadataRules.createPartitions(
                 altered.withLink(link.withMirror(topic.id(), grown)),
-                new MetadataCommand.CreatePartitions(topic.name(), update.partitions(), List.of()),
+                new MetadataCommand.CreatePartitions(topic.name(), update.partitions(), update.assignments()),
                 index);
     }
 

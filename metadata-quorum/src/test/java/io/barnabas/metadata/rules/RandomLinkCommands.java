@@ -24,7 +24,7 @@ final class RandomLinkCommands {
     LinkCommand next(MetadataImage image) {
         Link.Ref link = any(image.links().all()).map(Link::ref).orElseGet(() -> new Link.Ref(id(), 3));
         UUID topic = any(image.topicNames().keySet()).orElseGet(this::id);
-        return switch (random.nextInt(14)) {
+        return switch (random.nextInt(15)) {
             case 0, 1 -> create();
             case 2 -> new LinkCommand.CreateReversingLink(create(), Map.of(topic, new MirrorTopic("t", 0, offsets())));
             case 3 -> new LinkCommand.UpdateLink(link, definition());
@@ -44,6 +44,13 @@ final class RandomLinkCommands {
                         List.of(new PartitionTruncation(
                                 topic, 0, generations(image, topic).getFirst(), random.nextInt(-1, 100))));
             case 13 -> new LinkCommand.ReplaceMirrorTopic(link, topic, id(), generations(image, topic));
+            case 14 ->
+                new LinkCommand.MirrorItems(
+                        link,
+                        List.of("user:" + random.nextInt(3)),
+                        List.of("user:" + random.nextInt(3)),
+                        LinkCommand.ItemChanges.ofUsers(
+                                List.of(new MetadataCommand.UserChange("anna", "SCRAM-SHA-256", Optional.of(key())))));
             default ->
                 new LinkCommand.AddMirrorTopic(
                         link,

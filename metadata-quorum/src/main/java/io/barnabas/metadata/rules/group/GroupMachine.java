@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules.group;
 
+import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import java.util.List;
 import java.util.Optional;
@@ -80,11 +81,32 @@ public final class GroupMachine {
             case GroupRequest.DescribeStreams describe -> streams.describe(describe, ticket, turn);
             case GroupRequest.CommitOffsets commit -> offsets.commit(commit, ticket, turn);
             case GroupRequest.CommitInTransaction commit -> offsets.commitInTransaction(commit, ticket, turn);
+            case GroupRequest.MirrorOffsets mirror -> mirror(mirror, ticket, turn);
             case GroupRequest.ReadOffsets read -> offsets.read(read, ticket, turn);
             case GroupRequest.DeleteOffsets delete -> offsets.delete(delete, ticket, turn);
             case GroupRequest.DeleteGroup delete -> offsets.deleteGroup(delete, ticket, turn);
         }
         return turn.out().build();
+    }
+
+    private void mirror(GroupRequest.MirrorOffsets request, long ticket, Turn turn) {
+        boolean isMirrored = turn.image()
+                .links()
+                .withId(request.linkId())
+                .filter(link -> link.state() == Link.State.ACTIVE)
+                .filter(link -> request.offsets().stream()
+                        .allMatch(offset -> link.mirror(offset.topicId()).isPresent()))
+                .isPresent();
+        if (!isMirrored) {
+            turn.fail(ticket, GroupError.FENCED_LEADER_EPOCH, "The link does not mirror these topics now.");
+        } else if (request.isShare()) {
+            List<GroupRequest.SharePosition> positions = request.offsets().stream()
+                    .map(to -> new GroupRequest.SharePosition(to.topicId(), to.topic(), to.partition(), to.offset()))
+                    .toList();
+            share.handle(new GroupRequest.MoveShares(request.group(), positions), ticket, turn);
+        } else {
+            offsets.mirror(request, ticket, turn);
+        }
     }
 
     /** Handles what is due: sessions and rebalances that time out, offsets that expire. */

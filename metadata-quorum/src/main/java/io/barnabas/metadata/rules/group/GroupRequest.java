@@ -107,6 +107,16 @@ public sealed interface GroupRequest {
     record OffsetToCommit(UUID topicId, String topic, int partition, long offset, int leaderEpoch, String metadata) {}
 
     /**
+     * Gives a group without members the offsets that it has in the source of a link. Refused unless the link is active and owns
+     * the topics, so that no offset of the source replaces one that a client has committed after the failover.
+     *
+     * @param isShare whether these are the start offsets of a share group
+     * @param offsets a negative one removes the partition's offset
+     */
+    record MirrorOffsets(String group, UUID linkId, boolean isShare, List<OffsetToCommit> offsets)
+            implements GroupRequest {}
+
+    /**
      * OffsetFetch.
      *
      * @param memberId the consumer member whose epoch is to be checked
@@ -198,7 +208,7 @@ public sealed interface GroupRequest {
     /** AlterShareGroupOffsets: the group, which must have no members, goes on from these offsets. */
     record MoveShares(String group, List<SharePosition> positions) implements OfShareGroup {}
 
-    /** The offset from which a group is to go on in a partition. */
+    /** The offset from which a group is to go on in a partition; a negative one removes its progress there. */
     record SharePosition(UUID topicId, String topic, int partition, long offset) {}
 
     /** DeleteShareGroupOffsets: the group, which must have no members, forgets its progress in these topics. */

@@ -45,10 +45,34 @@ final class OffsetRules {
                 create(request.group(), turn);
                 known = true;
             }
-            turn.write(committed(request, offset, turn.nowMs()));
+            turn.write(committed(request.group(), offset, turn.nowMs(), request.expiresAfterMs()));
         }
         expiry.committed(request.group(), turn.nowMs());
         turn.answer(ticket, new GroupResponse.OffsetsChanged(errors));
+    }
+
+    void mirror(GroupRequest.MirrorOffsets request, long ticket, Turn turn) {
+        String id = request.group();
+        Optional<Group> group = groups.find(id);
+        if (group.filter(known -> !known.isEmpty()).isPresent()) {
+            turn.fail(ticket, GroupError.NON_EMPTY_GROUP, "Group " + id + " has members.");
+            return;
+        }
+        if (group.filter(ShareGroup.class::isInstance).isPresent()) {
+            turn.fail(ticket, GroupError.GROUP_ID_NOT_FOUND, "Group " + id + " is a share group.");
+            return;
+        }
+        if (group.isEmpty()) {
+            create(id, turn);
+        }
+        for (GroupRequest.OffsetToCommit to : request.offsets()) {
+            turn.write(
+                    to.offset() < 0
+                            ? new GroupRecord.OffsetRemoved(id, to.topic(), to.partition())
+                            : committed(id, to, turn.nowMs(), Optional.empty()));
+        }
+        expiry.committed(id, turn.nowMs());
+        turn.answer(ticket, new GroupResponse.Done());
     }
 
     /** Creates a group for a client that assigns partitions to itself and keeps its offsets here. */
@@ -95,9 +119,9 @@ final class OffsetRules {
     }
 
     private static CommittedOffset committed(
-            GroupRequest.CommitOffsets request, GroupRequest.OffsetToCommit offset, long nowMs) {
+            String group, GroupRequest.OffsetToCommit offset, long nowMs, Optional<Long> expiresAfterMs) {
         return new CommittedOffset(
-                request.group(),
+                group,
                 offset.topicId(),
                 offset.topic(),
                 offset.partition(),
@@ -105,7 +129,7 @@ final class OffsetRules {
                 offset.leaderEpoch(),
                 offset.metadata(),
                 nowMs,
-                request.expiresAfterMs().map(after -> nowMs + after));
+                expiresAfterMs.map(after -> nowMs + after));
     }
 
     /** Answers with the offsets in the store; an unknown group has committed none (as in Kafka, no error). */

@@ -120,6 +120,10 @@ final class ShareHolders {
             return;
         }
         for (GroupRequest.SharePosition to : request.positions()) {
+            if (to.offset() < 0) {
+                group.write(new GroupRecord.ShareHolderRemoved(group.id(), to.topic(), to.partition()), turn);
+                continue;
+            }
             ShareHolder before = holders.get(new TopicPartition(to.topic(), to.partition()));
             group.write(
                     new ShareHolder(

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
+import org.pcollections.TreePSet;
 
 /**
  * A link, by which this cluster mirrors topics of a source cluster.
@@ -16,6 +18,7 @@ import org.pcollections.PMap;
  * @param epoch the Raft index of the last change of the state or the definition
  * @param stateSinceMs the time at which the link entered its state, on the proposer's clock
  * @param mirrors the mirror topics by their id in this cluster; after a failover, the topics that were mirrored
+ * @param items the keys of the users, ACLs, quotas and groups that the link has brought; it changes and removes no others
  */
 public record Link(
         @Tag(1) UUID id,
@@ -25,13 +28,15 @@ public record Link(
         @Tag(5) State state,
         @Tag(6) long stateSinceMs,
         @Tag(7) Map<UUID, MirrorTopic> mirrors,
-        @Tag(8) LinkCheckpoint checkpoint) {
+        @Tag(8) LinkCheckpoint checkpoint,
+        @Tag(12) Set<String> items) {
 
     /** The topic setting that closes a log to all but copied batches. */
     public static final String FOLLOWS = "follows";
 
     public Link {
         mirrors = persistent(mirrors);
+        items = items instanceof TreePSet<String> ? items : TreePSet.from(items);
     }
 
     /**
@@ -106,11 +111,11 @@ public record Link(
     }
 
     public Link withDefinition(Definition next, long index) {
-        return new Link(id, name, index, next, state, stateSinceMs, mirrors, checkpoint);
+        return new Link(id, name, index, next, state, stateSinceMs, mirrors, checkpoint, items);
     }
 
     public Link withState(State next, long nowMs, long index) {
-        return new Link(id, name, index, definition, next, nowMs, mirrors, checkpoint);
+        return new Link(id, name, index, definition, next, nowMs, mirrors, checkpoint, items);
     }
 
     public Link withMirror(UUID topicId, MirrorTopic mirror) {
@@ -122,11 +127,16 @@ public record Link(
     }
 
     public Link withCheckpoint(LinkCheckpoint next) {
-        return new Link(id, name, epoch, definition, state, stateSinceMs, mirrors, next);
+        return new Link(id, name, epoch, definition, state, stateSinceMs, mirrors, next, items);
+    }
+
+    public Link withItems(List<String> claimed, List<String> released) {
+        Set<String> next = ((TreePSet<String>) items).minusAll(released).plusAll(claimed);
+        return new Link(id, name, epoch, definition, state, stateSinceMs, mirrors, checkpoint, next);
     }
 
     private Link withMirrors(Map<UUID, MirrorTopic> next) {
-        return new Link(id, name, epoch, definition, state, stateSinceMs, next, checkpoint);
+        return new Link(id, name, epoch, definition, state, stateSinceMs, next, checkpoint, items);
     }
 
     private static PMap<UUID, MirrorTopic> persistent(Map<UUID, MirrorTopic> mirrors) {

@@ -8,13 +8,17 @@ import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.client.LinkTags;
+import io.barnabas.net.client.TaggedFields;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.KafkaErrors;
+import io.barnabas.net.kafka.PeerRequests;
 import io.barnabas.net.kafka.RequestContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -47,6 +51,16 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
                 asked.stream().flatMap(one -> one.known().stream()).toList();
         if (known.isEmpty()) {
             return CompletableFuture.completedFuture(answer(asked, offset -> Errors.NONE));
+        }
+        TaggedFields tags = new TaggedFields(request.unknownTaggedFields());
+        Optional<String> linkId = tags.text(LinkTags.COMMIT_LINK_ID);
+        if (linkId.isPresent() && PeerRequests.isFromPeer(context)) {
+            boolean isShare = tags.text(LinkTags.COMMIT_IS_SHARE).isPresent();
+            return coordination.ask(
+                    new GroupRequest.MirrorOffsets(request.groupId(), UUID.fromString(linkId.get()), isShare, known),
+                    GroupResponse.Done.class,
+                    done -> answer(asked, offset -> Errors.NONE),
+                    failed -> answer(asked, offset -> KafkaErrors.of(failed.error())));
         }
         GroupRequest.CommitOffsets commit = new GroupRequest.CommitOffsets(
                 request.groupId(),

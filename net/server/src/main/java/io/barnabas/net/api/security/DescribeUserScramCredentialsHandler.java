@@ -1,10 +1,16 @@
 package io.barnabas.net.api.security;
 
+import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.client.BroughtItems;
+import io.barnabas.net.client.LinkTags;
+import io.barnabas.net.client.TaggedFields;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.RequestContext;
-import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,7 +25,8 @@ import org.apache.kafka.common.security.scram.internals.ScramCredentialUtils;
 
 /**
  * DescribeUserScramCredentials (KIP-554): returns the users with passwords, and the mechanism and iterations of their
- * credentials.
+ * credentials. The link of a standby cluster also gets the stored credentials, if its user could set any password anyway; see
+ * {@link LinkTags}.
  */
 public final class DescribeUserScramCredentialsHandler
         implements ApiHandler<DescribeUserScramCredentialsRequestData, DescribeUserScramCredentialsResponseData> {
@@ -33,8 +40,8 @@ public final class DescribeUserScramCredentialsHandler
     @Override
     public CompletionStage<DescribeUserScramCredentialsResponseData> handle(
             RequestContext context, DescribeUserScramCredentialsRequestData request) {
-        Map<String, Map<String, String>> users =
-                broker.quorum().image().security().users();
+        MetadataImage image = broker.quorum().image();
+        Map<String, Map<String, String>> users = image.security().users();
         Map<String, Integer> mentions = new TreeMap<>();
         if (request.users() == null || request.users().isEmpty()) {
             users.keySet().forEach(user -> mentions.put(user, 1));
@@ -42,12 +49,23 @@ public final class DescribeUserScramCredentialsHandler
             request.users().stream().map(UserName::name).forEach(user -> mentions.merge(user, 1, Integer::sum));
         }
         DescribeUserScramCredentialsResponseData response = new DescribeUserScramCredentialsResponseData();
-        mentions.forEach((user, times) -> response.results().add(describe(users, user, times)));
+        Optional<String> standby = new TaggedFields(request.unknownTaggedFields()).text(LinkTags.USERS_STANDBY_ID);
+        boolean withKeys = standby.isPresent() && context.access().quietly().allowsCluster(Operation.ALTER);
+        mentions.forEach((user, times) -> response.results().add(describe(users, user, times, withKeys)));
+        standby.ifPresent(id -> new TaggedFields(response.unknownTaggedFields())
+                .add(LinkTags.USERS_BROUGHT_ITEMS, BroughtItems.toJson(broughtFrom(image, id))));
         return CompletableFuture.completedFuture(response);
     }
 
+    private static List<BroughtItems> broughtFrom(MetadataImage image, String clusterId) {
+        return image.links().all().stream()
+                .filter(link -> link.source().clusterId().equals(clusterId))
+                .map(link -> new BroughtItems(link.id().toString(), !link.ownsTopics(), link.items()))
+                .toList();
+    }
+
     private static DescribeUserScramCredentialsResult describe(
-            Map<String, Map<String, String>> users, String user, int times) {
+            Map<String, Map<String, String>> users, String user, int times, boolean withKeys) {
         DescribeUserScramCredentialsResult result = new DescribeUserScramCredentialsResult().setUser(user);
         if (times > 1) {
             return result.setErrorCode(Errors.DUPLICATE_RESOURCE.code())
@@ -58,13 +76,16 @@ public final class DescribeUserScramCredentialsHandler
             return result.setErrorCode(Errors.RESOURCE_NOT_FOUND.code())
                     .setErrorMessage("there is no user '" + user + "'");
         }
-        Collection<CredentialInfo> infos = result.credentialInfos();
-        new TreeMap<>(proofs)
-                .forEach((mechanism, proof) -> infos.add(new CredentialInfo()
-                        .setMechanism(
-                                ScramMechanism.fromMechanismName(mechanism).type())
-                        .setIterations(
-                                ScramCredentialUtils.credentialFromString(proof).iterations())));
+        new TreeMap<>(proofs).forEach((mechanism, proof) -> {
+            CredentialInfo info = new CredentialInfo()
+                    .setMechanism(ScramMechanism.fromMechanismName(mechanism).type())
+                    .setIterations(
+                            ScramCredentialUtils.credentialFromString(proof).iterations());
+            if (withKeys) {
+                new TaggedFields(info.unknownTaggedFields()).add(LinkTags.USERS_CREDENTIAL, proof);
+            }
+            result.credentialInfos().add(info);
+        });
         return result;
     }
 }

@@ -12,7 +12,8 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param waiting the partitions whose offsets must change, but whose end on the standby is unknown
  */
-public record OffsetPlan(Map<TopicPartition, Position> written, Set<TopicPartition> removed, Set<TopicPartition> waiting) {
+public record OffsetPlan(
+        Map<TopicPartition, Position> written, Set<TopicPartition> removed, Set<TopicPartition> waiting) {
 
     /** A committed offset with its metadata, or the start offset of a share group. */
     public record Position(long offset, String metadata) {}

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,8 @@ class LinkStatusRuleTest {
                         state,
                         NOW,
                         partitions == 0 ? Map.of() : Map.of(ORDERS, new MirrorTopic("", grownAt, forks)),
-                        checkpoint),
+                        checkpoint,
+                        Set.of()),
                 partitions == 0 ? List.of() : List.of(new LinkLayout.Topic("orders", ORDERS, partitions)),
                 grownAt,
                 60_000);

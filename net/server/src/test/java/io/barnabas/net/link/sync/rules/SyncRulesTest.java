@@ -53,7 +53,9 @@ class SyncRulesTest {
         Administrators admins = Administrators.of(
                 Set.of("User:root"), List.of(rule(CLUSTER, "User:ops", Operation.ALTER, true)), false);
 
-        assertThat(List.of("root", "ops", "anna")).filteredOn(admins::includeUser).containsExactly("root", "ops");
+        assertThat(List.of("root", "ops", "anna"))
+                .filteredOn(admins::includeUser)
+                .containsExactly("root", "ops");
         assertThat(List.of(
                         rule(TOPIC, "User:ops", Operation.READ, false),
                         rule(CLUSTER, AccessRule.ANYBODY, Operation.ALL, false)))

@@ -1,0 +1,25 @@
+package io.barnabas.net.client;
+
+/** The tagged fields (KIP-482) that links add to Kafka's requests. All hold texts. Apache Kafka ignores them. */
+public final class LinkTags {
+
+    /** In OffsetCommit from another node: the id of the link that mirrors these offsets. */
+    public static final int COMMIT_LINK_ID = 10_000;
+
+    /** In such an OffsetCommit: present when the offsets are the start offsets of a share group. */
+    public static final int COMMIT_IS_SHARE = 10_001;
+
+    /** In DescribeUserScramCredentials: the id of the standby cluster that asks. */
+    public static final int USERS_STANDBY_ID = 10_000;
+
+    /**
+     * In its response: the items that links of the answering cluster have brought from the standby, as a JSON array of {@link
+     * BroughtItems}.
+     */
+    public static final int USERS_BROUGHT_ITEMS = 10_000;
+
+    /** In a credential of its response: the stored credential. Only users who may alter the cluster get it. */
+    public static final int USERS_CREDENTIAL = 10_000;
+
+    private LinkTags() {}
+}
