@@ -30,7 +30,7 @@ class ArchitectureTest {
             assembly    | node            | node.data node.settings node.rules api http metrics health backup schema
                         |                 | share transaction kafka storage config client telemetry security.access
                         |                 | security.login security.quota proto raft tls (root) node.recovery balance offsets
-                        |                 | link.report
+                        |                 | link.report link
                         | node.container  | node.data node.settings text
                         | node.recovery   | node.data node.settings health kafka config client security.access raft (root)
                         | node.data       | node.settings config raft (root)
@@ -50,11 +50,15 @@ class ArchitectureTest {
                         | share           | topic kafka config
                         | topic           | kafka storage config client (root)
                         | transaction     | kafka proto (root)
-            links       | link.status     | kafka config client text link.report
+            links       | link            | link.control link.status kafka mirror link.message
+                        | link.control    | kafka mirror link.source link.message client text link.report (root)
+                        | link.status     | kafka config client text link.report
             connections | kafka           | config client telemetry security.access security.login security.quota text
-                        |                 | proto frame tls (root) offsets link.report
+                        |                 | proto frame tls (root) offsets link.report link.message
             copies      | mirror          | compare client text (root)
                         | compare         | client (root)
+                        | link.source     | client link.report (root)
+                        | link.message    | client
             support     | storage         | config (root)
                         | offsets         | (root)
                         | config          | security.login text

@@ -13,6 +13,7 @@ import io.barnabas.cli.container.ContainerStart;
 import io.barnabas.cli.demo.DemoCommand;
 import io.barnabas.cli.follow.FollowCommand;
 import io.barnabas.cli.group.GroupCommand;
+import io.barnabas.cli.link.LinkCommands;
 import io.barnabas.cli.log.LogCommand;
 import io.barnabas.cli.node.NodeCommand;
 import io.barnabas.cli.node.NodeStartCommand;
@@ -107,6 +108,7 @@ public final class Barnabas implements Callable<Integer> {
             AccessCommand.class,
             LogCommand.class,
             FollowCommand.class,
+            LinkCommands.class,
             RestoreCommand.class,
             BenchCommand.class,
             ChaosCommand.class,

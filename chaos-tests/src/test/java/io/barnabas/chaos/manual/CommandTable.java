@@ -76,6 +76,7 @@ final class CommandTable {
             SHOWS    | node describe          | 1                                        | "id":1
             SHOWS    | node log-dirs          |                                          | "node":1
             SHOWS    | balance                |                                          | "planned"
+            SHOWS    | link list              |                                          | []
             SHOWS    | partition describe     | orders                                   | "role":"leader"
             SHOWS    | partition elect        | orders                                   | orders:0
             STREAMS  | log dump               | DATA                                     | offset
@@ -117,16 +118,20 @@ final class CommandTable {
             DESTROYS | partition recover      | --all                                    | partition
             DESTROYS | node decommission      | 1                                        | !no node would be left
             DESTROYS | quorum remove-voter    | 1                                        | !vote
+            DESTROYS | link update            | missing --all                            | !no link 'missing'
+            DESTROYS | link delete            | missing                                  | !no link 'missing'
             DESTROYS | upgrade finish         |                                          | level
             DESTROYS | quorum recover         | --config CONFIG                          | !needs no recovery
 
             REPORTS  | quorum bootstrap, quorum join-token, follow, restore, chaos run, chaos replay
+            REPORTS  | link create
             REPORTS  | bench produce, bench consume, bench end-to-end, bench failover, bench move, bench partitions
             REPORTS  | bench transactions, bench streams, bench queue, bench mixed, bench limit, bench compare
             REPORTS  | bench commits, bench rebalance, bench coordinator
 
             OTHER    | demo, start, bundle, manual, completion, produce, topic produce, topic create, topic add-partitions
             OTHER    | schema register, schema import, user add, user passwd, acl add, quota set, quota unset
+            OTHER    | link pause, link resume
             OTHER    | quorum stop, quorum format, quorum renew-certificate
             OTHER    | quorum add-voter, quorum transfer, node start, node drain
             """;

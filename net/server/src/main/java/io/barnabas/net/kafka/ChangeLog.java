@@ -2,6 +2,7 @@ package io.barnabas.net.kafka;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.net.link.message.LinkMessages;
 import io.barnabas.net.text.PropertiesText;
 import java.util.EnumSet;
 import java.util.List;
@@ -48,10 +49,11 @@ final class ChangeLog {
 
     private ChangeLog() {}
 
-    /** Logs a request once it is answered, if it changes the cluster. */
+    /** Logs a request once it is answered, if it changes the cluster. Requests about links are logged where they are read. */
     static void follow(RequestContext context, ApiMessage request, CompletionStage<ApiMessage> answer) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
-        if (CHANGES.contains(key) && LOG.isInfoEnabled() && !PeerRequests.isFromPeer(context)) {
+        boolean isForLink = key == ApiKeys.ALTER_PARTITION_REASSIGNMENTS && LinkMessages.isIn(request);
+        if (CHANGES.contains(key) && LOG.isInfoEnabled() && !PeerRequests.isFromPeer(context) && !isForLink) {
             answer.thenAccept(done -> tell(context, key, request, done));
         }
     }

@@ -85,6 +85,8 @@ import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.ApiTable;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.Gate;
+import io.barnabas.net.link.LinkRequests;
+import io.barnabas.net.link.LinkService;
 import io.barnabas.net.schema.SchemaRegistry;
 import io.barnabas.net.schema.SchemaValidation;
 import io.barnabas.net.share.ShareSessions;
@@ -95,6 +97,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
@@ -102,6 +105,7 @@ import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -125,11 +129,18 @@ public final class KafkaApis {
      * @param logins threads that check passwords
      */
     public static ApiTable of(Broker broker, Executor logins) {
-        return of(broker, new SchemaRegistry(broker, DecompressionBudget.alone()), new Balancer(broker), logins);
+        return of(
+                broker,
+                new SchemaRegistry(broker, DecompressionBudget.alone()),
+                new Balancer(broker),
+                new LinkService(broker),
+                logins);
     }
 
-    /** Returns the same APIs with the registry that the node serves over HTTP, and the balancer that it runs. */
-    static ApiTable of(Broker broker, SchemaRegistry schemas, Balancer balancer, Executor logins) {
+    /** Returns the same APIs with the registry that the node serves over HTTP, and the services that it runs. */
+    static ApiTable of(
+            Broker broker, SchemaRegistry schemas, Balancer balancer, LinkService linkService, Executor logins) {
+        LinkRequests links = new LinkRequests(broker, linkService);
         BalanceRequests balancing = new BalanceRequests(broker, balancer);
         MetadataHandler metadata = new MetadataHandler(broker);
         List<Api<?, ?>> served = new ArrayList<>(List.of(
@@ -267,13 +278,17 @@ public final class KafkaApis {
                         0,
                         1,
                         Gate.cluster(Operation.ALTER),
-                        new AlterPartitionReassignmentsHandler(broker, balancing)),
+                        links.before(
+                                new AlterPartitionReassignmentsHandler(broker, balancing),
+                                AlterPartitionReassignmentsResponseData::new)),
                 longApi(
                         ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                         0,
                         0,
                         Gate.cluster(Operation.DESCRIBE),
-                        new ListPartitionReassignmentsHandler(broker, balancing)),
+                        links.before(
+                                new ListPartitionReassignmentsHandler(broker, balancing),
+                                ListPartitionReassignmentsResponseData::new)),
                 longApi(
                         ApiKeys.ALTER_REPLICA_LOG_DIRS,
                         1,

@@ -12,6 +12,7 @@ import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.http.Router;
 import io.barnabas.net.kafka.KafkaListener;
 import io.barnabas.net.kafka.PeerRequests;
+import io.barnabas.net.link.LinkService;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.data.FileNeeds;
@@ -120,10 +121,11 @@ final class NodeStartup {
         SchemaRegistry schemas = new SchemaRegistry(broker, unpacking);
         Balancer balancer = new Balancer(broker);
         stopSteps.add("the balancer", balancer::close);
+        LinkService linkService = new LinkService(broker);
         List<KafkaListener> listeners = clients.listeners(
                 links,
                 broker,
-                logins -> KafkaApis.of(broker, schemas, balancer, logins),
+                logins -> KafkaApis.of(broker, schemas, balancer, linkService, logins),
                 access,
                 answers,
                 files,
@@ -169,6 +171,8 @@ final class NodeStartup {
             cluster.startDuties(quorum, host, readiness, topics, control);
         }
         balancer.start();
+        stopSteps.add("the links", linkService::close);
+        linkService.start();
         stopSteps.add("the backups", MetadataBackups.start(broker, context.storage())::close);
         site.open(pages);
         if (config.http().registry().isPresent()) {

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -103,28 +102,14 @@ final class KeyStores {
     }
 
     private PemIdentity fromStore(KeyStore store) throws GeneralSecurityException, IOException {
-        String alias = keyAlias(store);
         Optional<char[]> password = password(SslConfigs.SSL_KEY_PASSWORD_CONFIG)
                 .or(() -> password(SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG));
-        return new PemIdentity(
-                (PrivateKey) store.getKey(alias, password.orElse(null)),
-                Stream.of(store.getCertificateChain(alias))
-                        .map(X509Certificate.class::cast)
-                        .toList());
+        return PemIdentity.of(store, password);
     }
 
     private Optional<char[]> password(String key) {
         return Optional.ofNullable((Password) settings.get(key))
                 .map(password -> password.value().toCharArray());
-    }
-
-    private static String keyAlias(KeyStore store) throws GeneralSecurityException, IOException {
-        for (String alias : Collections.list(store.aliases())) {
-            if (store.isKeyEntry(alias)) {
-                return alias;
-            }
-        }
-        throw new IOException("ssl.keystore.location has no private key");
     }
 
     @SuppressWarnings("unchecked") // the definition of the key says so

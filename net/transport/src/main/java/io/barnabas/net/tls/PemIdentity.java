@@ -6,14 +6,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.EdECPrivateKey;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -67,6 +70,32 @@ public record PemIdentity(PrivateKey key, List<X509Certificate> chain) {
         return new PemIdentity(own, chain(certificates, key, own));
     }
 
+    /** Returns the first private key of a store, with its chain. */
+    public static PemIdentity of(KeyStore store, Optional<char[]> password)
+            throws GeneralSecurityException, IOException {
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.isKeyEntry(alias)) {
+                return new PemIdentity(
+                        (PrivateKey) store.getKey(alias, password.orElse(null)),
+                        Stream.of(store.getCertificateChain(alias))
+                                .map(X509Certificate.class::cast)
+                                .toList());
+            }
+        }
+        throw new IOException("ssl.keystore.location has no private key");
+    }
+
+    /** Returns the certificates of a PEM file, which may have other blocks too. */
+    public static List<X509Certificate> certificates(Path file) throws IOException, GeneralSecurityException {
+        List<X509Certificate> certificates = new ArrayList<>();
+        for (Object found : objects(file)) {
+            if (found instanceof X509CertificateHolder holder) {
+                certificates.add(new JcaX509CertificateConverter().getCertificate(holder));
+            }
+        }
+        return certificates;
+    }
+
     private static List<Object> objects(Path file) throws IOException {
         // Latin-1 decodes every byte; text around the PEM blocks does not matter.
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
@@ -109,13 +138,8 @@ public record PemIdentity(PrivateKey key, List<X509Certificate> chain) {
     }
 
     private static List<X509Certificate> chain(Path file, Path keyFile, PrivateKey key) throws IOException {
-        List<X509Certificate> others = new ArrayList<>();
         try {
-            for (Object found : objects(file)) {
-                if (found instanceof X509CertificateHolder holder) {
-                    others.add(new JcaX509CertificateConverter().getCertificate(holder));
-                }
-            }
+            List<X509Certificate> others = certificates(file);
             if (others.isEmpty()) {
                 throw new IOException(file + " has no certificate");
             }

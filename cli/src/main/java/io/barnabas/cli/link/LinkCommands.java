@@ -1,0 +1,19 @@
+package io.barnabas.cli.link;
+
+import picocli.CommandLine.Command;
+
+/** The group of link commands. */
+@Command(
+        name = "link",
+        description = "Make this cluster the standby of another one, and fail over to it.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {
+            LinkCreateCommand.class,
+            LinkListCommand.class,
+            LinkUpdateCommand.class,
+            LinkPauseCommand.class,
+            LinkResumeCommand.class,
+            LinkDeleteCommand.class
+        })
+public final class LinkCommands {}

@@ -1,0 +1,76 @@
+package io.barnabas.cli.link;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Output;
+import io.barnabas.net.link.message.LinkChange;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkRequest.Action;
+import io.barnabas.net.link.message.LinkSpec;
+import java.io.PrintWriter;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Creates a link, after the nodes have checked its source. */
+@Command(
+        name = "create",
+        description = {
+            "Mirror another cluster, Barnabas or Kafka, in this one.",
+            "The nodes copy its records at the same offsets, and its topic settings, group offsets, schemas, ACLs, quotas"
+                    + " and users. Clients can read the mirror topics, and write to them after a failover."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas link create paris --from paris-1:9092",
+            "  barnabas link create paris --from paris-1:9092 --topic '^(?!tmp)' --source-config paris.properties"
+        })
+final class LinkCreateCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private Output output;
+
+    @Parameters(paramLabel = "NAME", description = "A name for the link, such as the place of the source.")
+    private String name;
+
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
+            description = "Nodes of the source, as the nodes of this cluster reach them.")
+    private String from;
+
+    @Mixin
+    private DefinitionOptions definition;
+
+    @Option(names = "--dry-run", description = "Make the same checks, show what would be mirrored, and change nothing.")
+    private boolean dryRun;
+
+    @Override
+    public void run() {
+        if (definition.isContradictory()) {
+            throw new ParameterException(spec.commandLine(), "give --all or --topic, not both");
+        }
+        LinkSpec link = definition.spec(from, dryRun, spec.commandLine().getErr());
+        LinkChange change = LinkClient.ask(cluster, LinkRequest.of(Action.CREATE, name, link), LinkChange.class);
+        PrintWriter messages = output.messages();
+        messages.println(
+                (dryRun ? "This creates" : "Created") + " link " + name + " from " + LinkText.source(change.link()));
+        LinkText.print(spec.commandLine(), output, change);
+        messages.println(
+                dryRun
+                        ? "This was a dry run: nothing was changed"
+                        : "'barnabas link status " + name + "' shows how far it is behind");
+    }
+}

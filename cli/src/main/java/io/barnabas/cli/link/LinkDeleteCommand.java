@@ -1,0 +1,73 @@
+package io.barnabas.cli.link;
+
+import io.barnabas.cli.shared.ChangeReport;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Confirmation;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkRequest.Action;
+import io.barnabas.net.link.message.LinkView;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Deletes a link, and keeps its topics. */
+@Command(
+        name = "delete",
+        description = {
+            "Delete a link and its stored password.",
+            "No topic is deleted. Mirror topics stay read-only, and a new link continues them; to write to them, run"
+                    + " 'barnabas link failover' first."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {"", "Examples:", "  barnabas link delete paris --dry-run", "  barnabas link delete paris"})
+final class LinkDeleteCommand implements Runnable {
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private ChangeReport report;
+
+    @Mixin
+    private Confirmation confirmation;
+
+    @Parameters(paramLabel = "LINK", description = "The link's name.")
+    private String name;
+
+    @Override
+    public void run() {
+        report.run(confirmation, () -> {
+            try (Admin admin = cluster.admin()) {
+                delete(new LinkClient(cluster, admin));
+            }
+        });
+    }
+
+    private void delete(LinkClient links) {
+        LinkView link = describe(links);
+        confirmation.watch(() -> describe(links).state());
+        if (confirmation.proceed(() ->
+                List.of("This deletes link " + name + " from " + LinkText.source(link) + ".", consequence(link)))) {
+            links.ask(LinkRequest.of(Action.DELETE, name, link.id()), LinkView.All.class);
+            report.messages().println("Deleted link " + name);
+            report.messages().println(consequence(link));
+        }
+    }
+
+    private LinkView describe(LinkClient links) {
+        return links.ask(LinkRequest.of(Action.DESCRIBE, name), LinkView.class);
+    }
+
+    private static String consequence(LinkView link) {
+        if (link.topics().isEmpty()) {
+            return "It has no mirror topics.";
+        }
+        return link.state().equals(LinkView.FAILED_OVER)
+                ? "Its topics stay writable. Without its fork offsets, 'barnabas link reverse' cannot make the old source"
+                        + " follow this cluster."
+                : LinkText.released(
+                        link.topics().stream().map(LinkView.Topic::name).toList());
+    }
+}

@@ -1,0 +1,58 @@
+package io.barnabas.cli.link;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Output;
+import io.barnabas.net.client.ReportJson;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkRequest.Action;
+import io.barnabas.net.link.message.LinkView;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Lists the links of a cluster. */
+@Command(
+        name = "list",
+        description = "List the links of this cluster, with their sources and states.",
+        mixinStandardHelpOptions = true,
+        footer = {"", "Examples:", "  barnabas link list"})
+final class LinkListCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private Output output;
+
+    @Override
+    public void run() {
+        List<LinkView> links = LinkClient.ask(cluster, LinkRequest.of(Action.LIST, ""), LinkView.All.class)
+                .links();
+        output.rows(spec.commandLine().getOut(), links.stream().map(this::row).toList());
+    }
+
+    private Map<String, Object> row(LinkView link) {
+        if (output.isJson()) {
+            return ReportJson.fields(link);
+        }
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("link", link.name());
+        row.put("state", link.state().replace('_', ' '));
+        row.put("since", Instant.ofEpochMilli(link.stateSinceMs()).truncatedTo(ChronoUnit.SECONDS));
+        row.put("source", String.join(",", link.addresses()));
+        row.put("security", link.security());
+        row.put("selection", LinkText.selection(link));
+        row.put("topics", link.topicCount());
+        row.put("partitions", link.partitionCount());
+        return row;
+    }
+}

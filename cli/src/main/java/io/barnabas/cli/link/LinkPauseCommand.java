@@ -1,0 +1,41 @@
+package io.barnabas.cli.link;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkRequest.Action;
+import io.barnabas.net.link.message.LinkView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Pauses a link. */
+@Command(
+        name = "pause",
+        description = {
+            "Stop mirroring for a while.",
+            "The mirror topics stay read-only. Records that the source deletes meanwhile cannot be mirrored later."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {"", "Examples:", "  barnabas link pause paris"})
+final class LinkPauseCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Parameters(paramLabel = "LINK", description = "The link's name.")
+    private String name;
+
+    @Override
+    public void run() {
+        LinkClient.ask(cluster, LinkRequest.of(Action.PAUSE, name), LinkView.class);
+        spec.commandLine()
+                .getOut()
+                .println("Link " + name + " is paused. Run 'barnabas link resume " + name
+                        + "' before the source's retention deletes records that are not mirrored yet");
+    }
+}

@@ -1,0 +1,37 @@
+package io.barnabas.cli.link;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkRequest.Action;
+import io.barnabas.net.link.message.LinkView;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Resumes a paused link. */
+@Command(
+        name = "resume",
+        description = "Continue mirroring where a paused link has stopped.",
+        mixinStandardHelpOptions = true,
+        footer = {"", "Examples:", "  barnabas link resume paris"})
+final class LinkResumeCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Parameters(paramLabel = "LINK", description = "The link's name.")
+    private String name;
+
+    @Override
+    public void run() {
+        LinkClient.ask(cluster, LinkRequest.of(Action.RESUME, name), LinkView.class);
+        spec.commandLine()
+                .getOut()
+                .println("Link " + name + " is active; 'barnabas link status " + name + "' shows how far it is behind");
+    }
+}

@@ -1,0 +1,96 @@
+package io.barnabas.cli.link;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Confirmation;
+import io.barnabas.cli.shared.Output;
+import io.barnabas.net.link.message.LinkChange;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkRequest.Action;
+import io.barnabas.net.link.message.LinkSpec;
+import java.io.PrintWriter;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Changes the login, the addresses or the selection of a link. */
+@Command(
+        name = "update",
+        description = {
+            "Change the password, the addresses or the topics of a link.",
+            "The nodes check the new definition against the source before they use it. --topic replaces the selection, and"
+                    + " --source-config all client settings; the rest stays as it is."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas link update paris --source-config paris.properties",
+            "  barnabas link update paris --topic orders --topic '^billing-'"
+        })
+final class LinkUpdateCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private Output output;
+
+    @Mixin
+    private Confirmation confirmation;
+
+    @Parameters(paramLabel = "LINK", description = "The link's name.")
+    private String name;
+
+    @Option(
+            names = "--from",
+            paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
+            description = "New addresses of the same source. A link with a password needs --source-config too.")
+    private @Nullable String from;
+
+    @Mixin
+    private DefinitionOptions definition;
+
+    @Override
+    public void run() {
+        if (from == null && definition.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(), "give --from, --source-config, --topic, --all or --replication-factor");
+        }
+        if (definition.isContradictory()) {
+            throw new ParameterException(spec.commandLine(), "give --all or --topic, not both");
+        }
+        LinkSpec link = definition.spec(
+                from, confirmation.isDryRun(), spec.commandLine().getErr());
+        try (Admin admin = cluster.admin()) {
+            LinkClient links = new LinkClient(cluster, admin);
+            confirmation.ask(() -> losses(update(links, link.rehearsal())));
+            LinkChange change = update(links, link);
+            PrintWriter messages = output.messages();
+            messages.println((link.dryRun() ? "This updates" : "Updated") + " link " + name + " from "
+                    + LinkText.source(change.link()));
+            LinkText.print(spec.commandLine(), output, change);
+            losses(change).forEach(messages::println);
+            if (link.dryRun()) {
+                messages.println("This was a dry run: nothing was changed");
+            }
+        }
+    }
+
+    private LinkChange update(LinkClient links, LinkSpec link) {
+        return links.ask(LinkRequest.of(Action.UPDATE, name, link), LinkChange.class);
+    }
+
+    private static List<String> losses(LinkChange change) {
+        return change.released().isEmpty() ? List.of() : List.of(LinkText.released(change.released()));
+    }
+}

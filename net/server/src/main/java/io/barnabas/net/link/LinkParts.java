@@ -1,0 +1,37 @@
+package io.barnabas.net.link;
+
+import io.barnabas.net.kafka.Broker;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The parts of a node that work for links in the background. They exist from the cluster's first link on. */
+final class LinkParts implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LinkParts.class);
+
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+    /** Starts all parts. */
+    LinkParts(Broker broker) {
+        LOG.info("node {} starts its work for links", broker.nodeId());
+    }
+
+    /** Has a part closed at the end, before those that were started earlier. */
+    <T extends AutoCloseable> T keep(T part) {
+        opened.push(part);
+        return part;
+    }
+
+    @Override
+    public void close() {
+        for (AutoCloseable part : opened) {
+            try {
+                part.close();
+            } catch (Exception e) {
+                LOG.warn("stopping {} failed", part.getClass().getSimpleName(), e);
+            }
+        }
+    }
+}

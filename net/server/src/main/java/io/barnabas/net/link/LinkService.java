@@ -1,0 +1,98 @@
+package io.barnabas.net.link;
+
+import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.link.control.LinkCalls;
+import io.barnabas.net.link.control.LinkControl;
+import io.barnabas.net.link.control.LinkViews;
+import io.barnabas.net.link.control.SourceCheck;
+import io.barnabas.net.link.message.LinkException;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkSpec;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node's service for links. In a cluster without links it has no threads and no clients. */
+public final class LinkService implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LinkService.class);
+
+    private final Broker broker;
+    private final AtomicBoolean hasSeenLink = new AtomicBoolean();
+    private MetadataQuorum.@Nullable Subscription subscription;
+    private @Nullable LinkParts parts;
+    private boolean isClosed;
+
+    public LinkService(Broker broker) {
+        this.broker = broker;
+    }
+
+    /** Begins to watch for links; called when the node serves. */
+    public synchronized void start() {
+        if (isClosed) {
+            return;
+        }
+        subscription = broker.quorum().subscribe(image -> {
+            if (!image.links().isEmpty() && !hasSeenLink.getAndSet(true)) {
+                Thread.ofVirtual().name("link-start").start(this::startParts);
+            }
+        });
+    }
+
+    private void startParts() {
+        try {
+            parts();
+        } catch (LinkException e) {
+            LOG.debug("the work for links does not start: {}", e.getMessage());
+        }
+    }
+
+    /** Returns the parts, which the first call starts. */
+    private synchronized LinkParts parts() {
+        if (subscription == null) {
+            throw LinkException.unavailable("node " + broker.nodeId() + (isClosed ? " stops" : " starts"));
+        }
+        if (parts == null) {
+            parts = new LinkParts(broker);
+        }
+        return parts;
+    }
+
+    /**
+     * Carries out a request on this node, and returns a record that can be written as JSON. It may block.
+     *
+     * @throws LinkException when the request is not carried out
+     */
+    Object answer(LinkRequest request) {
+        MetadataImage image = broker.quorum().image();
+        LinkControl control = new LinkControl(broker);
+        String name = request.name();
+        return switch (request.action()) {
+            case LIST -> LinkViews.all(image);
+            case DESCRIBE -> LinkViews.full(image, LinkCalls.named(image, name));
+            case CREATE -> control.create(name, request.body(LinkSpec.class));
+            case UPDATE -> control.update(name, request.body(LinkSpec.class));
+            case PAUSE -> control.setPaused(name, true);
+            case RESUME -> control.setPaused(name, false);
+            case DELETE -> control.delete(request.body(UUID.class));
+            case PROBE -> SourceCheck.probe(name, request.body(LinkSpec.class));
+        };
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (subscription != null) {
+            subscription.close();
+            subscription = null;
+        }
+        if (parts != null) {
+            parts.close();
+            parts = null;
+        }
+    }
+}

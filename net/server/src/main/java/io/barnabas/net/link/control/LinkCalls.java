@@ -1,0 +1,70 @@
+package io.barnabas.net.link.control;
+
+import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.Refusal;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.Causes;
+import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.link.message.LinkAnswer;
+import io.barnabas.net.link.message.LinkException;
+import io.barnabas.net.link.message.LinkMessages;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.text.Words;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** The steps that handlers of requests about links share. Each fails with a {@link LinkException}. */
+public final class LinkCalls {
+
+    private LinkCalls() {}
+
+    /** Returns the link of that name. */
+    public static Link named(MetadataImage image, String name) {
+        List<String> names = List.copyOf(image.links().byName().keySet());
+        return image.links()
+                .named(name)
+                .orElseThrow(() -> LinkException.refused("there is no link '" + name + "'; this cluster has "
+                        + (names.isEmpty() ? "none" : Words.some(names))));
+    }
+
+    /** Proposes a command, waits until this node has applied it, and returns the image. */
+    public static MetadataImage propose(Broker broker, MetadataCommand command) {
+        CommandResult result;
+        try {
+            result = broker.quorum().propose(command).join();
+        } catch (CompletionException e) {
+            throw LinkException.unavailable("the metadata quorum does not answer: " + Causes.message(e));
+        }
+        if (result instanceof CommandResult.Refused(Refusal reason, String message)) {
+            throw reason == Refusal.STALE_LINK_EPOCH
+                    ? LinkException.unavailable(message)
+                    : LinkException.refused(message);
+        }
+        return broker.quorum().image();
+    }
+
+    /** Asks a node, which may be this one, and waits for its answer. */
+    public static <T> T ask(Broker broker, NodeInfo node, LinkRequest request, Class<T> type, Duration timeout) {
+        return send(broker, node, request, timeout).join().get(type);
+    }
+
+    /** Sends a request to a node. The future never fails: a node that does not answer gives a retriable error. */
+    public static CompletableFuture<LinkAnswer> send(
+            Broker broker, NodeInfo node, LinkRequest request, Duration timeout) {
+        return broker.peers()
+                .ask(node, LinkMessages.VERSION, LinkMessages.request(request), timeout)
+                .thenApplyAsync(
+                        response -> LinkMessages.answerIn(response)
+                                .orElseGet(() -> LinkAnswer.failed(LinkException.refused("node " + node.id()
+                                        + " runs a release without links; upgrade it, and then run 'barnabas upgrade"
+                                        + " finish'"))),
+                        Thread::startVirtualThread)
+                .exceptionally(error -> LinkAnswer.failed(
+                        LinkException.unavailable("node " + node.id() + " does not answer: " + Causes.message(error))));
+    }
+}

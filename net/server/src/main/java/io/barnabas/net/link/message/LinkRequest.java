@@ -1,0 +1,71 @@
+package io.barnabas.net.link.message;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import io.barnabas.net.client.ReportJson;
+
+/**
+ * A request about links. Every request may be repeated.
+ *
+ * @param name the link's name; empty for a request about all links
+ * @param body the arguments, whose type depends on the action; they may include a password
+ */
+public record LinkRequest(Action action, String name, JsonNode body) {
+
+    /** The kinds of requests, each with the types of its body and of its answer. */
+    public enum Action {
+        /** No body; {@link LinkView.All}, without the mirror topics. */
+        LIST(false, true),
+        /** No body; {@link LinkView}, with the mirror topics. */
+        DESCRIBE(false, true),
+        /** {@link LinkSpec}; {@link LinkChange}. */
+        CREATE(true, false),
+        /** {@link LinkSpec}; {@link LinkChange}. */
+        UPDATE(true, false),
+        /** No body; {@link LinkView}. */
+        PAUSE(true, false),
+        /** No body; {@link LinkView}. */
+        RESUME(true, false),
+        /** The link's id; {@link LinkView.All} with the remaining links. */
+        DELETE(true, false),
+        /** {@link LinkSpec}; {@link SourceProbe}. One node asks another whether it reaches the source. */
+        PROBE(true, true);
+
+        private final boolean isOrder;
+        private final boolean isLocal;
+
+        Action(boolean isOrder, boolean isLocal) {
+            this.isOrder = isOrder;
+            this.isLocal = isLocal;
+        }
+
+        /** Whether it needs the permission to alter the cluster, and not only to describe it. */
+        public boolean isOrder() {
+            return isOrder;
+        }
+
+        /** Whether the node that gets the request answers it, and not the leader of the metadata quorum. */
+        public boolean isLocal() {
+            return isLocal;
+        }
+    }
+
+    public static LinkRequest of(Action action, String name) {
+        return new LinkRequest(action, name, NullNode.getInstance());
+    }
+
+    public static LinkRequest of(Action action, String name, Object body) {
+        return new LinkRequest(action, name, LinkMessages.tree(body));
+    }
+
+    /** @throws LinkException when the body is missing or of another type */
+    public <T> T body(Class<T> type) {
+        return LinkMessages.value(body, type);
+    }
+
+    /** Leaves out the body. */
+    @Override
+    public String toString() {
+        return ("link " + ReportJson.label(action) + " " + name).strip();
+    }
+}
