@@ -246,6 +246,8 @@ class GoldenMetadataTest {
                         new LinkCommand.UpdateLink(LINK.ref(), LINK.definition()),
                         new LinkCommand.SetLinkPaused(LINK.ref(), true, 9),
                         new LinkCommand.DeleteLink(LINK.ref()),
+                        new LinkCommand.FinishReverse(LINK.ref(), 9),
+                        new LinkCommand.ForgetForkOffsets(LINK.ref()),
                         new LinkCommand.AddMirrorTopic(
                                 LINK.ref(),
                                 new MetadataCommand.CreateTopic(ID, "orders", 2, 3, List.of(), Map.of()),

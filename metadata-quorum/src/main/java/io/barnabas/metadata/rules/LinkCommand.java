@@ -177,4 +177,15 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
             @Tag(2) UUID topicId,
             @Tag(3) UUID newTopicId,
             @Tag(4) List<Long> generations) implements OfLink {}
+
+    /** Makes a reversing link active, after all its partitions were truncated. */
+    @Tag(92)
+    record FinishReverse(@Tag(1) Link.Ref link, @Tag(2) long nowMs) implements OfLink {}
+
+    /**
+     * Removes the fork offsets of a link that has failed over, after its old source has begun to follow. They must not be used a
+     * second time: that cluster may be the primary again by then.
+     */
+    @Tag(93)
+    record ForgetForkOffsets(@Tag(1) Link.Ref link) implements OfLink {}
 }

@@ -56,6 +56,11 @@ public final class LinkRules {
             case LinkCommand.CheckpointLink stored -> checkpoint(image, link, stored.checkpoint());
             case LinkCommand.TruncatePartitions truncate -> TruncationRules.truncate(image, link, truncate, index);
             case LinkCommand.ReplaceMirrorTopic replace -> TruncationRules.replace(image, link, replace, index);
+            case LinkCommand.FinishReverse finish ->
+                link.state() == Link.State.REVERSING
+                        ? done(image.withLink(link.withState(Link.State.ACTIVE, finish.nowMs(), index)))
+                        : wrongState(link, "reversed");
+            case LinkCommand.ForgetForkOffsets _ -> forgetForkOffsets(image, link);
             case LinkCommand.FailOverLink failOver -> failOver(image, link, failOver, index);
         };
     }
@@ -178,6 +183,17 @@ public final class LinkRules {
             next = next.withTopic(topic.withConfigs(Map.of(), List.of(Link.FOLLOWS)));
         }
         return done(next.withLink(failedOver));
+    }
+
+    private static Outcome forgetForkOffsets(MetadataImage image, Link link) {
+        if (link.ownsTopics()) {
+            return wrongState(link, "marked as reversed");
+        }
+        Link spent = link;
+        for (UUID topicId : link.mirrors().keySet()) {
+            spent = spent.withoutMirror(topicId);
+        }
+        return done(image.withLink(spent));
     }
 
     static boolean isActiveOrPaused(Link link) {

@@ -29,7 +29,12 @@ final class RandomLinkCommands {
             case 2 -> new LinkCommand.CreateReversingLink(create(), Map.of(topic, new MirrorTopic("t", 0, offsets())));
             case 3 -> new LinkCommand.UpdateLink(link, definition());
             case 4 -> new LinkCommand.SetLinkPaused(link, random.nextInt(3) == 0, random.nextInt(100));
-            case 5 -> new LinkCommand.DeleteLink(link);
+            case 5 ->
+                switch (random.nextInt(3)) {
+                    case 0 -> new LinkCommand.FinishReverse(link, random.nextInt(100));
+                    case 1 -> new LinkCommand.ForgetForkOffsets(link);
+                    default -> new LinkCommand.DeleteLink(link);
+                };
             case 6 ->
                 new LinkCommand.UpdateMirrorTopic(
                         link, topic, random.nextInt(6), Map.of(key(), "other"), List.of(key()));
