@@ -32,7 +32,7 @@ class ArchitectureTest {
                         |                 | security.login security.quota proto raft tls (root) node.recovery balance offsets
                         |                 | link.report link
                         | node.container  | node.data node.settings text
-                        | node.recovery   | node.data node.settings health kafka config client security.access raft (root)
+                        | node.recovery   | node.data node.settings health kafka config client security.access raft (root) topic
                         | node.data       | node.settings config raft (root)
                         | node.settings   | kafka config security.access security.login text raft frame tls (root)
                         | node.rules      |
