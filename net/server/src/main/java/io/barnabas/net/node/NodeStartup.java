@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.Causes;
 import io.barnabas.net.backup.MetadataBackups;
 import io.barnabas.net.balance.Balancer;
+import io.barnabas.net.config.LostTopic;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.http.Router;
 import io.barnabas.net.kafka.KafkaListener;
@@ -116,7 +117,9 @@ final class NodeStartup {
         CompletableFuture<PeerRequests.Answers> answers = new CompletableFuture<>();
         NodeBroker broker = clients.broker(quorum, groups, host, links, answers, encrypted);
         AccessControl access = new AccessControl(
-                config.clients().access(), () -> quorum.image().security().rules());
+                config.clients().access(),
+                () -> quorum.image().security().rules(),
+                topic -> LostTopic.originalOf(quorum.image(), topic));
         DecompressionBudget unpacking = new DecompressionBudget(context.memory().unpacking());
         SchemaRegistry schemas = new SchemaRegistry(broker, unpacking);
         Balancer balancer = new Balancer(broker);

@@ -67,8 +67,8 @@ public record OffsetLimits(MetadataQuorum quorum) {
 
     private void write(int shard, List<GroupRecord> records) throws InterruptedException, ExecutionException {
         MetadataImage image = quorum.image();
-        CommandResult result = quorum.propose(new MetadataCommand.AppendGroupRecords(
-                        List.of(new MetadataCommand.ShardRecords(
+        CommandResult result = quorum.propose(
+                        new MetadataCommand.AppendGroupRecords(List.of(new MetadataCommand.ShardRecords(
                                 shard, image.coordinators().get(shard).epoch(), records))))
                 .get();
         if (!(result instanceof CommandResult.Accepted accepted

@@ -10,7 +10,9 @@ import io.barnabas.net.RefusalLog;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.server.authorizer.internals.CidrUtils;
 import org.slf4j.LoggerFactory;
@@ -26,6 +28,7 @@ public final class AccessControl {
 
     private final Settings settings;
     private final Supplier<AccessRules> rules;
+    private final Function<String, Optional<String>> originals;
 
     /**
      * How the access rules are applied.
@@ -41,8 +44,17 @@ public final class AccessControl {
     }
 
     public AccessControl(Settings settings, Supplier<AccessRules> rules) {
+        this(settings, rules, _ -> Optional.empty());
+    }
+
+    /**
+     * @param originals gives, for a topic that holds records taken from another topic, the name of that one. Reading them needs
+     *     permission for both, since a rule with a wildcard or a prefix may cover only the first.
+     */
+    public AccessControl(Settings settings, Supplier<AccessRules> rules, Function<String, Optional<String>> originals) {
         this.settings = settings;
         this.rules = rules;
+        this.originals = originals;
     }
 
     /** Returns a client's permissions by the rules as they are now. */
@@ -54,7 +66,7 @@ public final class AccessControl {
 
     /** Returns the access control as it would be after a change of the rules. */
     public AccessControl after(List<AccessRule> added, List<AccessRule> removed) {
-        return new AccessControl(settings, () -> rules.get().with(added, removed));
+        return new AccessControl(settings, () -> rules.get().with(added, removed), originals);
     }
 
     private static AccessRules.Caller caller(String principal, InetAddress address) {
@@ -82,6 +94,16 @@ public final class AccessControl {
 
         @Override
         public boolean allows(Operation operation, ResourceKind kind, String name) {
+            if (!judge(operation, kind, name)) {
+                return false;
+            }
+            Optional<String> original = operation == Operation.READ && kind == ResourceKind.TOPIC
+                    ? originals.apply(name)
+                    : Optional.empty();
+            return original.isEmpty() || judge(operation, kind, original.get());
+        }
+
+        private boolean judge(Operation operation, ResourceKind kind, String name) {
             Verdict verdict = current.judge(caller, operation, kind, name);
             boolean allowed = isAllowed(verdict);
             if (!allowed && audited) {
