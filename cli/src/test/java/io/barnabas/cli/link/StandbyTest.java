@@ -1,0 +1,87 @@
+package io.barnabas.cli.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.cli.secure.ClientSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.util.DefaultLocale;
+
+/** Links between two clusters, which all tests share: each test has topics and a link of its own, and deletes the link. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("cluster")
+@DefaultLocale("en")
+class StandbyTest {
+
+    @RegisterExtension
+    static final TestCluster SOURCE = new TestCluster(1);
+
+    @RegisterExtension
+    static final TestCluster STANDBY = new TestCluster(3);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aLinkIsCheckedBeforeItIsCreatedOrChanged() throws Exception {
+        SOURCE.create("checked-a", 2);
+        SOURCE.create("checked-b", 1);
+        SOURCE.create("checked-own", 1);
+        STANDBY.create("checked-own", 1);
+        Path login = addUser("checker", "first-Secret");
+        String create = "link create checked --from " + SOURCE.secureAddress() + " --source-config ";
+
+        assertThat(STANDBY.fail("link create checked --from " + STANDBY.bootstrap()))
+                .contains("is this cluster itself");
+        assertThat(STANDBY.fail(create + login(SOURCE.authority(), "checker", "wrong-Secret")))
+                .contains("refuses the login", "password")
+                .doesNotContain("wrong-Secret");
+        assertThat(STANDBY.fail(create + login(STANDBY.authority(), "checker", "first-Secret")))
+                .contains("cannot agree on TLS", "trust store");
+        SOURCE.succeed("acl add checker describe topic:checked-*");
+        assertThat(STANDBY.fail(create + login + " --topic checked-a")).contains("may not read checked-a");
+        SOURCE.succeed("acl add checker all topic:checked-*");
+        assertThat(STANDBY.fail(create + login + " --topic checkd-a")).contains("matches no topic", "checked-a");
+        assertThat(STANDBY.fail(create + login)).contains("'checked-own' exists in this cluster");
+        assertThat(STANDBY.succeed(create + login + " --topic ^checked-.$ --dry-run"))
+                .contains("2 topics with 3 partitions: checked-a, checked-b", "nothing was changed");
+        assertThat(STANDBY.succeed("link list")).doesNotContain("checked");
+
+        assertThat(STANDBY.succeed(create + login + " --topic ^checked-.$")).contains("Created link checked");
+        STANDBY.succeed("link pause checked");
+        assertThat(STANDBY.succeed("link list")).contains("checked", "paused", "SASL_SSL SCRAM-SHA-512");
+        STANDBY.succeed("link resume checked");
+        assertThat(STANDBY.fail("link update checked --from " + SOURCE.bootstrap()))
+                .contains("not sent to a new address");
+        STANDBY.succeed("link update checked --source-config " + addUser("checker", "second-Secret"));
+        assertThat(STANDBY.succeed("link delete checked")).contains("Deleted link checked");
+        assertThat(STANDBY.fail("link pause checked")).contains("there is no link 'checked'");
+    }
+
+    /** Gives a user of the source a password, and returns the file for {@code --source-config}. */
+    private Path addUser(String user, String password) throws Exception {
+        SOURCE.admin()
+                .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                        user, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), password)))
+                .all()
+                .get();
+        return login(SOURCE.authority(), user, password);
+    }
+
+    private Path login(Path authority, String user, String password) throws IOException {
+        return Files.writeString(
+                Files.createTempFile(directory, user, ".properties"),
+                ClientSettings.of(SOURCE.secureAddress(), authority, user, password));
+    }
+}

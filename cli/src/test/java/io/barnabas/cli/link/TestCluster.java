@@ -1,0 +1,212 @@
+package io.barnabas.cli.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.cli.InProcessNode;
+import io.barnabas.cli.Run;
+import io.barnabas.cli.local.LocalCluster;
+import io.barnabas.cli.local.LocalNode;
+import io.barnabas.cli.local.ReservedPorts;
+import io.barnabas.cli.shared.FileTree;
+import io.barnabas.net.node.Node;
+import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.net.tls.Authority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * A cluster in this process for the tests of one class. Clients without a login may do everything. The first node has a second
+ * listener with TLS and passwords, whose users may do only what ACLs allow.
+ */
+final class TestCluster implements BeforeAllCallback {
+
+    private final int size;
+    private final Map<Integer, Node> running = new ConcurrentHashMap<>();
+    private Path directory;
+    private LocalCluster cluster;
+    private int securePort;
+    private Admin admin;
+
+    TestCluster(int size) {
+        this.size = size;
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws Exception {
+        // JUnit closes what is in the store after the class, in reverse order.
+        ExtensionContext.Store store = context.getStore(ExtensionContext.Namespace.create(this));
+        ReservedPorts ports = ReservedPorts.forCluster(size);
+        store.put("ports", ports);
+        ReservedPorts more = ReservedPorts.forCluster(1);
+        store.put("secure port", more);
+        securePort = more.first();
+        directory = Files.createTempDirectory("barnabas");
+        store.put("files", (AutoCloseable) () -> FileTree.delete(directory));
+
+        cluster = LocalCluster.create(directory, size, ports.first());
+        InProcessNode.useQuickGroups(cluster);
+        addSecurity(ports.first());
+        store.put("nodes", (AutoCloseable) this::stop);
+        start();
+        admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
+        store.put("admin", (AutoCloseable) () -> admin.close(Duration.ZERO));
+    }
+
+    private void addSecurity(int firstPort) throws IOException {
+        Authority authority = Authority.create("test");
+        Authority.Issued own = authority.issue("node-1", List.of(LocalCluster.HOST), Duration.ofDays(1));
+        Files.writeString(authority(), authority.own().chain());
+        Path identity = Files.writeString(directory.resolve("node.pem"), own.key() + own.chain());
+        configure(
+                cluster.node(1),
+                Map.of(
+                        "listeners",
+                        "PLAINTEXT://" + LocalCluster.HOST + ":" + firstPort + ",SASL_SSL://" + secureAddress(),
+                        "ssl.keystore.location",
+                        identity.toString()));
+        for (LocalNode node : cluster.nodes()) {
+            configure(
+                    node,
+                    Map.of(
+                            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                            "super.users", "User:ANONYMOUS"));
+        }
+    }
+
+    private static void configure(LocalNode node, Map<String, String> settings) throws IOException {
+        Files.writeString(node.settings(), LocalCluster.lines(settings), StandardOpenOption.APPEND);
+    }
+
+    /** Starts the nodes that do not run, all at once, since each waits for a majority. */
+    void start() throws Exception {
+        try (ExecutorService starts = Executors.newCachedThreadPool()) {
+            List<Future<Node>> started = cluster.nodes().stream()
+                    .filter(node -> !running.containsKey(node.id()))
+                    .map(node ->
+                            starts.submit(() -> running.put(node.id(), Node.start(NodeConfig.read(node.settings())))))
+                    .toList();
+            for (Future<Node> node : started) {
+                node.get();
+            }
+        }
+    }
+
+    void stop(int node) {
+        running.remove(node).close();
+    }
+
+    /** Stops all nodes at once; {@link #start} starts them again. */
+    void stop() {
+        try (ExecutorService stops = Executors.newCachedThreadPool()) {
+            List.copyOf(running.keySet()).forEach(node -> stops.execute(() -> stop(node)));
+        }
+    }
+
+    String bootstrap() {
+        return cluster.bootstrap();
+    }
+
+    String secureAddress() {
+        return LocalCluster.HOST + ":" + securePort;
+    }
+
+    /** The file with the authority of the secure listener's certificate. */
+    Path authority() {
+        return directory.resolve("ca.pem");
+    }
+
+    LocalCluster files() {
+        return cluster;
+    }
+
+    /** A client that is shared by all tests. */
+    Admin admin() {
+        return admin;
+    }
+
+    /** Runs a command on this cluster; blanks separate its arguments. */
+    Run run(String line) {
+        return Run.of(Stream.concat(Stream.of(line.split(" ")), Stream.of("--bootstrap-server", bootstrap()))
+                .toArray(String[]::new));
+    }
+
+    /** Runs a command that must succeed, and returns its output. */
+    String succeed(String line) {
+        Run run = run(line);
+        assertThat(run.exit()).as("%s: %s", line, run).isZero();
+        return run.out();
+    }
+
+    /** Runs a command that must fail, and returns its message. */
+    String fail(String line) {
+        Run run = run(line);
+        assertThat(run.exit()).as("%s: %s", line, run).isOne();
+        return run.err();
+    }
+
+    void create(String topic, int partitions) throws Exception {
+        admin.createTopics(List.of(new NewTopic(topic, partitions, (short) size)))
+                .all()
+                .get();
+    }
+
+    /** Writes the numbers of a range as records. */
+    void write(TopicPartition partition, int from, int to) throws Exception {
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", bootstrap()), new StringSerializer(), new StringSerializer())) {
+            List<Future<RecordMetadata>> sent = IntStream.range(from, to)
+                    .mapToObj(number -> producer.send(new ProducerRecord<>(
+                            partition.topic(), partition.partition(), "key-" + number, String.valueOf(number))))
+                    .toList();
+            for (Future<RecordMetadata> record : sent) {
+                record.get();
+            }
+        }
+    }
+
+    /** Returns the committed records of a partition, each as {@code OFFSET=VALUE}; none if it does not exist. */
+    List<String> read(TopicPartition partition) {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", bootstrap(),
+                "isolation.level", "read_committed",
+                "allow.auto.create.topics", "false",
+                "fetch.max.wait.ms", "10");
+        List<String> records = new ArrayList<>();
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            if (consumer.partitionsFor(partition.topic()).size() <= partition.partition()) {
+                return records;
+            }
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            long end = consumer.endOffsets(List.of(partition)).get(partition);
+            while (consumer.position(partition) < end) {
+                consumer.poll(Duration.ofMillis(20))
+                        .forEach(record -> records.add(record.offset() + "=" + record.value()));
+            }
+        }
+        return records;
+    }
+}
