@@ -179,3 +179,18 @@ groups:
         annotations:
           summary: The metadata backup fails
           description: A restore would have old topics, users and positions. 'barnabas status' says why.
+      # The condition covers a lag that is unknown, for which barnabas_link_lag_seconds has no series.
+      - alert: LinkIsBehind
+        expr: max by (link) (barnabas_link_condition{condition=~"behind|troubled"}) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Link {{ $labels.link }} has problems, or is behind by more than link.lag.max.ms"
+          description: "A failover now would lose more than usual. 'barnabas link status {{ $labels.link }}' says how much, and why."
+      - alert: LinkIsStopped
+        expr: max by (link) (barnabas_link_condition{condition="stopped"}) > 0
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "Link {{ $labels.link }} is paused, or its reversal has not finished"
+          description: "Nothing is mirrored, and the source's retention may delete what is missing here. See 'barnabas link status {{ $labels.link }}'."

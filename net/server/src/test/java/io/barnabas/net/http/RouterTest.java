@@ -306,6 +306,8 @@ class RouterTest {
                 Set<String> asked = names(Files.readString(Path.of("../../conf/monitoring", file)));
                 // A cluster that has a remote storage has these too.
                 asked.removeIf(name -> name.matches(OF_REMOTE_STORAGE));
+                // A cluster that has links has these too; LinkMetricsTest checks their names.
+                asked.removeIf(name -> name.startsWith("barnabas_link_"));
                 assertThat(names).as(file).containsAll(asked).noneMatch(name -> name.matches(OF_REMOTE_STORAGE));
             }
             // Those that Strimzi's alerts for Kafka and its exporter ask for.

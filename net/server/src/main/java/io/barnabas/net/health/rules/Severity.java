@@ -9,7 +9,7 @@ public enum Severity {
     ERROR,
     /** Clients are served, but a part of the cluster does not work. */
     DEGRADED,
-    /** Everything works, but the cluster is set up so that one failure would stop a part of it, or a disk is nearly full. */
+    /** Everything works, but one failure would stop a part of the cluster, a disk is nearly full, or a link is not current. */
     WARNING,
     /** Nothing is wrong; a finding of this severity is a note. */
     OK;
