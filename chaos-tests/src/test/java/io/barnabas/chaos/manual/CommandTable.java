@@ -76,6 +76,7 @@ final class CommandTable {
             SHOWS    | node describe          | 1                                        | "id":1
             SHOWS    | node log-dirs          |                                          | "node":1
             SHOWS    | balance                |                                          | "planned"
+            SHOWS    | link status            |                                          | []
             SHOWS    | link list              |                                          | []
             SHOWS    | partition describe     | orders                                   | "role":"leader"
             SHOWS    | partition elect        | orders                                   | orders:0

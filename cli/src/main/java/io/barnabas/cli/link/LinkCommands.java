@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             LinkCreateCommand.class,
             LinkListCommand.class,
+            LinkStatusCommand.class,
             LinkUpdateCommand.class,
             LinkPauseCommand.class,
             LinkResumeCommand.class,

@@ -1,5 +1,6 @@
 package io.barnabas.cli.topic;
 
+import io.barnabas.cli.link.MirrorTopics;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
 import java.util.ArrayList;
@@ -49,7 +50,11 @@ final class TopicDescribeCommand implements Runnable {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("name", name);
             fields.put("id", topic.topicId().toString());
-            fields.put("configs", overrides(configs));
+            Map<String, String> overrides = overrides(configs);
+            fields.put("configs", overrides);
+            if (overrides.containsKey("follows")) {
+                MirrorTopics.linkOf(cluster, admin, name).ifPresent(link -> fields.put("link", link));
+            }
             if (output.format() == Output.Format.JSON) {
                 fields.put("partitions", partitions(topic));
                 output.one(spec.commandLine().getOut(), fields);

@@ -93,6 +93,7 @@ public final class Router implements Front {
                         Map.entry(SchemaChangesPage.PATH, new SchemaChangesPage(schemas, control)),
                         Map.entry(StoragePage.PATH, new StoragePage(broker, control)),
                         Map.entry(BalancePage.PATH, new BalancePage(broker)),
+                        Map.entry(LinksPage.PATH, new LinksPage(broker)),
                         Map.entry(NodePage.PATH, new NodePage(broker, metrics, control)),
                         Map.entry(AclCheckPage.PATH, new AclCheckPage(control)),
                         Map.entry(SettingCheckPage.PATH, new SettingCheckPage(broker, control)),

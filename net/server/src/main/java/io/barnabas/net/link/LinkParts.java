@@ -1,6 +1,7 @@
 package io.barnabas.net.link;
 
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.link.status.LinkCheckpoints;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.Logger;
@@ -16,6 +17,7 @@ final class LinkParts implements AutoCloseable {
     /** Starts all parts. */
     LinkParts(Broker broker) {
         LOG.info("node {} starts its work for links", broker.nodeId());
+        keep(LinkCheckpoints.start(broker));
     }
 
     /** Has a part closed at the end, before those that were started earlier. */

@@ -10,6 +10,9 @@ import io.barnabas.net.link.control.SourceCheck;
 import io.barnabas.net.link.message.LinkException;
 import io.barnabas.net.link.message.LinkRequest;
 import io.barnabas.net.link.message.LinkSpec;
+import io.barnabas.net.link.status.LinkSurvey;
+import io.barnabas.net.link.status.rules.LinkStatus;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +77,11 @@ public final class LinkService implements AutoCloseable {
         return switch (request.action()) {
             case LIST -> LinkViews.all(image);
             case DESCRIBE -> LinkViews.full(image, LinkCalls.named(image, name));
+            case STATUS ->
+                new LinkSurvey(broker)
+                        .answer(
+                                name.isEmpty() ? image.links().all() : List.of(LinkCalls.named(image, name)),
+                                request.body(LinkStatus.Query.class));
             case CREATE -> control.create(name, request.body(LinkSpec.class));
             case UPDATE -> control.update(name, request.body(LinkSpec.class));
             case PAUSE -> control.setPaused(name, true);

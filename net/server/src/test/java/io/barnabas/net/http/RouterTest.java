@@ -172,6 +172,7 @@ class RouterTest {
                             QueuePage.PATH,
                             StoragePage.PATH,
                             BalancePage.PATH,
+                            LinksPage.PATH,
                             NodePage.PATH,
                             AclCheckPage.PATH,
                             DeadLettersPage.PATH,

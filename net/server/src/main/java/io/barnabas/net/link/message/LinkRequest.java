@@ -18,6 +18,8 @@ public record LinkRequest(Action action, String name, JsonNode body) {
         LIST(false, true),
         /** No body; {@link LinkView}, with the mirror topics. */
         DESCRIBE(false, true),
+        /** {@code LinkStatus.Query}; {@code LinkStatus.All}. */
+        STATUS(false, true),
         /** {@link LinkSpec}; {@link LinkChange}. */
         CREATE(true, false),
         /** {@link LinkSpec}; {@link LinkChange}. */

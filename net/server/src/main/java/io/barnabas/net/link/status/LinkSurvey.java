@@ -10,6 +10,7 @@ import io.barnabas.net.link.status.rules.LinkStatus;
 import io.barnabas.net.link.status.rules.LinkStatusRule;
 import io.barnabas.net.link.status.rules.NodeLinkReport;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +37,23 @@ public final class LinkSurvey {
 
     /** Returns the status of all links, by name. Without links no node is asked. */
     public CompletableFuture<List<LinkStatus>> all() {
+        return statuses(broker.quorum().image().links().all());
+    }
+
+    /** Returns the status of those of some links that a query asks for. Blocks the calling thread. */
+    public LinkStatus.All answer(Collection<Link> links, LinkStatus.Query query) {
+        MetadataImage image = broker.quorum().image();
+        String topic = query.topic();
+        Collection<Link> wanted = topic == null
+                ? links
+                : image.topic(topic).flatMap(found -> image.links().owner(found.id())).filter(links::contains).stream()
+                        .toList();
+        return new LinkStatus.All(statuses(wanted).join());
+    }
+
+    private CompletableFuture<List<LinkStatus>> statuses(Collection<Link> wanted) {
         List<CompletableFuture<LinkStatus>> links =
-                broker.quorum().image().links().all().stream().map(this::status).toList();
+                wanted.stream().map(this::status).toList();
         return CompletableFuture.allOf(links.toArray(CompletableFuture[]::new))
                 .thenApply(_ -> links.stream().map(CompletableFuture::join).toList());
     }

@@ -4,6 +4,7 @@ import { Field, useAnswer } from './parts.js'
 import { Balancing } from './balancing.js'
 import { keepFocusIn } from './focus.js'
 import { Group, Groups } from './groups.js'
+import { Links } from './links.js'
 import { Node } from './node.js'
 import { Nodes } from './nodes.js'
 import { Overview } from './overview.js'
@@ -14,7 +15,7 @@ import { Transactions } from './transactions.js'
 import { Users } from './users.js'
 
 const PAGES = [['', 'Overview'], ['topics', 'Topics'], ['schemas', 'Schemas'], ['groups', 'Groups'], ['transactions', 'Transactions'],
-  ['nodes', 'Nodes'], ['balancing', 'Balancing'], ['users', 'Users']]
+  ['nodes', 'Nodes'], ['balancing', 'Balancing'], ['links', 'Links'], ['users', 'Users']]
 
 function decoded(part) {
   try {
@@ -38,6 +39,7 @@ function page({ path: [room, name, view], query }) {
     case 'transactions': return html`<${Transactions} />`
     case 'nodes': return name ? html`<${Node} key=${name} id=${name} />` : html`<${Nodes} />`
     case 'balancing': return html`<${Balancing} />`
+    case 'links': return html`<${Links} />`
     case 'users': return html`<${Users} />`
     case 'tour': return html`<h1 class="unseen">Tour</h1><${TourPage} />`
     default: return html`<h1>There is no page “${room}”</h1><p><a href="#/">To the overview</a></p>`

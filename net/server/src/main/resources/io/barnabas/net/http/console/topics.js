@@ -2,6 +2,7 @@ import { html, useState } from './vendor/preact-htm.js'
 import { kafka, requireDone, storage } from './api.js'
 import { conditions, TopicFindings, useVerdict } from './verdict.js'
 import { Answer, Command, count, Failure, Field, number, operands, Silent, Table, useAnswer } from './parts.js'
+import { MirrorMark } from './links.js'
 import { Records } from './records.js'
 import { TopicSubjects } from './schemas.js'
 import { Findings } from './storage.js'
@@ -97,6 +98,7 @@ export function Topic({ name, view = 'records', query }) {
     <h1>${name}</h1>
     ${summary.answer ? html`<${Summary} of=${summary.answer.topics[0]} />` : html`<p class="summary"></p>`}
     <${TopicSubjects} topic=${name} />
+    <${MirrorMark} topic=${name} />
     <${TopicFindings} verdict=${verdict} topic=${name} />
     ${remote && html`<${Findings} findings=${remote.findings} />`}
     <div class="tabs of-topic">${[...VIEWS].map(([id, [label]]) => html`<a href=${`${at}/${id}`} aria-current=${view === id ? 'page' : undefined}>${label}</a>`)}</div>

@@ -30,6 +30,14 @@ public record LinkStatus(
         List<Problem> problems,
         List<Topic> topics) {
 
+    /** @param topic asks only for the link that mirrors this topic now */
+    public record Query(@Nullable String topic) {
+        public static final Query ANY = new Query(null);
+    }
+
+    /** The answer to a {@link Query}, sorted by name. */
+    public record All(List<LinkStatus> links) {}
+
     /** The state of the link in the metadata. */
     public enum State {
         ACTIVE,

@@ -1,0 +1,29 @@
+package io.barnabas.cli.link;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkRequest.Action;
+import io.barnabas.net.link.status.rules.LinkStatus;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+
+/** Finds the link of a mirror topic for the commands that describe topics. */
+public final class MirrorTopics {
+
+    private MirrorTopics() {}
+
+    /** Returns the link's name; empty also when the user may not describe the cluster, or its release has no links. */
+    public static Optional<String> linkOf(ClusterClient cluster, Admin admin, String topic) {
+        LinkRequest request = LinkRequest.of(Action.STATUS, "", new LinkStatus.Query(topic));
+        try {
+            return new LinkClient(cluster, admin)
+                    .ask(request, LinkStatus.All.class, Duration.ZERO).links().stream()
+                            .map(LinkStatus::name)
+                            .findFirst();
+        } catch (CommandFailedException e) {
+            return Optional.empty();
+        }
+    }
+}
