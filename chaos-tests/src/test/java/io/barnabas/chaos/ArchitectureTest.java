@@ -51,6 +51,9 @@ class ArchitectureTest {
                         | topic           | kafka storage config client (root)
                         | transaction     | kafka proto (root)
             links       | link            | link.control link.status kafka mirror link.message
+                        |                 | link.failover
+                        | link.failover   | link.control link.status topic kafka mirror compare link.source link.message
+                        |                 | client text link.report (root)
                         | link.control    | kafka mirror link.source link.message client text link.report (root)
                         | link.status     | kafka config client text link.report
             connections | kafka           | config client telemetry security.access security.login security.quota text

@@ -120,6 +120,7 @@ final class CommandTable {
             DESTROYS | node decommission      | 1                                        | !no node would be left
             DESTROYS | quorum remove-voter    | 1                                        | !vote
             DESTROYS | link update            | missing --all                            | !no link 'missing'
+            DESTROYS | link failover          | missing                                  | !no link 'missing'
             DESTROYS | link delete            | missing                                  | !no link 'missing'
             DESTROYS | upgrade finish         |                                          | level
             DESTROYS | quorum recover         | --config CONFIG                          | !needs no recovery

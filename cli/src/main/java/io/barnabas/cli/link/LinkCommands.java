@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
             LinkCreateCommand.class,
             LinkListCommand.class,
             LinkStatusCommand.class,
+            LinkFailoverCommand.class,
             LinkUpdateCommand.class,
             LinkPauseCommand.class,
             LinkResumeCommand.class,

@@ -80,6 +80,11 @@ public final class Confirmation {
         return watched.stream().map(Supplier::get).toList();
     }
 
+    /** Whether {@code --yes} is given. */
+    public boolean isGiven() {
+        return yes;
+    }
+
     public boolean isDryRun() {
         return dryRun;
     }

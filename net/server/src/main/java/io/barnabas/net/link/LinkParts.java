@@ -1,9 +1,11 @@
 package io.barnabas.net.link;
 
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.link.failover.Failovers;
 import io.barnabas.net.link.status.LinkCheckpoints;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,10 +16,17 @@ final class LinkParts implements AutoCloseable {
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
+    private final Failovers failovers;
+
     /** Starts all parts. */
     LinkParts(Broker broker) {
         LOG.info("node {} starts its work for links", broker.nodeId());
         keep(LinkCheckpoints.start(broker));
+        failovers = new Failovers(broker, _ -> CompletableFuture.completedFuture(null));
+    }
+
+    Failovers failovers() {
+        return failovers;
     }
 
     /** Has a part closed at the end, before those that were started earlier. */

@@ -7,6 +7,9 @@ import io.barnabas.net.link.control.LinkCalls;
 import io.barnabas.net.link.control.LinkControl;
 import io.barnabas.net.link.control.LinkViews;
 import io.barnabas.net.link.control.SourceCheck;
+import io.barnabas.net.link.failover.Failovers;
+import io.barnabas.net.link.failover.MirrorLeaders;
+import io.barnabas.net.link.failover.rules.FailoverOrder;
 import io.barnabas.net.link.message.LinkException;
 import io.barnabas.net.link.message.LinkRequest;
 import io.barnabas.net.link.message.LinkSpec;
@@ -86,9 +89,17 @@ public final class LinkService implements AutoCloseable {
             case UPDATE -> control.update(name, request.body(LinkSpec.class));
             case PAUSE -> control.setPaused(name, true);
             case RESUME -> control.setPaused(name, false);
+            case FAIL_OVER -> failovers(name).failOver(name, request.body(FailoverOrder.class));
+            case MIRROR_LEADERS -> parts().failovers().ledPartitions(name, request.body(MirrorLeaders.Question.class));
             case DELETE -> control.delete(request.body(UUID.class));
             case PROBE -> SourceCheck.probe(name, request.body(LinkSpec.class));
         };
+    }
+
+    /** Fails for an unknown link before any part is started. */
+    private Failovers failovers(String link) {
+        LinkCalls.named(broker.quorum().image(), link);
+        return parts().failovers();
     }
 
     @Override

@@ -28,6 +28,10 @@ public record LinkRequest(Action action, String name, JsonNode body) {
         PAUSE(true, false),
         /** No body; {@link LinkView}. */
         RESUME(true, false),
+        /** {@code FailoverOrder}; {@code FailoverReport}. */
+        FAIL_OVER(true, false),
+        /** {@code MirrorLeaders.Question}; {@code MirrorLeaders.Answer}. The node that fails over asks the others. */
+        MIRROR_LEADERS(false, true),
         /** The link's id; {@link LinkView.All} with the remaining links. */
         DELETE(true, false),
         /** {@link LinkSpec}; {@link SourceProbe}. One node asks another whether it reaches the source. */
