@@ -63,6 +63,22 @@ final class Promises {
         unwanted = Math.max(unwanted, offset);
     }
 
+    /** The metadata removes the records from an offset on: nothing is promised of them any more. */
+    void truncate(int offset) {
+        committed.subList(offset, committed.size()).clear();
+        unwanted = Math.min(unwanted, offset);
+        for (int epoch = 0; epoch < offices.length; epoch++) {
+            Office office = offices[epoch];
+            if (office != null) {
+                offices[epoch] = new Office(
+                        office.leader(),
+                        office.log(),
+                        Math.min(office.shownFrom(), offset),
+                        Math.min(office.shownTo(), offset));
+            }
+        }
+    }
+
     /** ElectionSafety: an epoch has one leader. LogSafety: a leader has all that was committed before its time. */
     void elected(int replica, int epoch, int[] log) {
         if (offices[epoch] != null && offices[epoch].leader() != replica) {

@@ -129,15 +129,7 @@ class ReplicaRulesTest {
     }
 
     private static World play(List<String> script, Sabotage sabotage) {
-        World world = new World(Bounds.fixed(3, 4, 3, 0), sabotage);
-        for (String line : script) {
-            world = Successors.of(world).stream()
-                    .filter(next -> next.what().get().startsWith(line))
-                    .findFirst()
-                    .orElseThrow(() -> new AssertionError("cannot happen: " + line))
-                    .world();
-        }
-        return world;
+        return Search.play(new World(Bounds.fixed(3, 4, 3, 0), sabotage), script);
     }
 
     @Test

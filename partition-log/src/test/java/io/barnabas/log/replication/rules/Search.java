@@ -132,6 +132,19 @@ final class Search {
         return Optional.empty();
     }
 
+    /** Takes the steps whose descriptions begin with the lines of a script, and returns the world after them. */
+    static World play(World beginning, List<String> script) {
+        World world = beginning;
+        for (String line : script) {
+            world = Successors.of(world).stream()
+                    .filter(next -> next.what().get().startsWith(line))
+                    .findFirst()
+                    .orElseThrow(() -> new AssertionError("cannot happen: " + line))
+                    .world();
+        }
+        return world;
+    }
+
     private static String story(Deque<Visit> way, RuntimeException broken) {
         List<String> lines = new ArrayList<>();
         way.descendingIterator()

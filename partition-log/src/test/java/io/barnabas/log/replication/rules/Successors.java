@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Lists all states that can follow a {@link World} in one step: an event at a replica, a crash, or a change of members. */
+/** Lists all states that can follow a {@link World} in one step: an event at a replica, a crash, or a command of the metadata. */
 final class Successors {
 
     private static final int CRASH = 1;
     private static final int ELECTION = 8;
     private static final int WORK = 30;
+
+    /** The durable steps of a truncation: its beginning, the removal of records, its end. */
+    private static final int TRUNCATION_STEPS = 3;
 
     private final World world;
     private final List<Successor> next = new ArrayList<>();
@@ -43,9 +46,10 @@ final class Successors {
         for (int i = 0; i < world.replicas.length; i++) {
             addStepsOf(i);
         }
-        if (world.members.generation() < world.bounds.generations()) {
+        if (world.members.generation() + world.reversal.generationsNeeded() < world.bounds.generations()) {
             changeMembers();
         }
+        reverse();
         for (Sent one : world.sent) {
             if (world.matters(one)) {
                 happen(
@@ -64,9 +68,12 @@ final class Successors {
             happen(
                     i,
                     replica,
-                    new Event.MembersChanged(world.members),
+                    new Event.MembersChanged(world.members, world.reversal.told()),
                     ELECTION,
                     () -> i + " learns of " + world.members);
+        }
+        if (world.reversal.isDue(replica)) {
+            truncate(i);
         }
         if (!(replica.role() instanceof Leading) && replica.stored().currentEpoch() + 1 < world.bounds.epochs()) {
             ReplicaState ready = Sabotage.with(replica, Following.NOBODY);
@@ -74,7 +81,9 @@ final class Successors {
                     World.id(i), new Message.TimeoutNow(replica.stored().currentEpoch(), World.generation(replica)));
             happen(i, ready, stand, ELECTION, () -> i + " stands for the next epoch");
         }
-        if (replica.role() instanceof Leading && world.appended < world.bounds.records()) {
+        if (replica.role() instanceof Leading
+                && world.appended < world.bounds.records()
+                && world.reversal.takesClients(replica)) {
             appendAsLeader(i);
         }
         if (replica.role() instanceof Leading leader && leader.ready() && world.trimmed < world.bounds.trims()) {
@@ -128,6 +137,31 @@ final class Successors {
         }
     }
 
+    /** What the metadata may do for the reversal of a link. */
+    private void reverse() {
+        if (world.reversal.maySeal()) {
+            World after = new World(world);
+            after.reversal.seal(after);
+            next.add(new Successor(0, ELECTION, () -> "the metadata closes the topic", after));
+        }
+        for (int offset = 0; world.reversal.mayTruncate() && offset < world.committed(); offset++) {
+            World after = new World(world);
+            after.reversal.truncate(after, offset);
+            String what = "the metadata truncates the log to offset " + offset;
+            next.add(new Successor(0, ELECTION / 2, () -> what, after));
+        }
+    }
+
+    private void truncate(int i) {
+        for (int steps = TRUNCATION_STEPS; steps > 0; steps--) {
+            World after = new World(world);
+            after.reversal.carryOut(after, i, steps);
+            boolean crashes = steps < TRUNCATION_STEPS;
+            String what = i + " truncates its log" + (crashes ? ", and crashes after step " + steps : "");
+            next.add(new Successor(i, crashes ? CRASH : WORK, () -> what, after));
+        }
+    }
+
     private void store(int current, int wanted, String what) {
         World after = new World(world);
         after.members = world.members(world.members.generation() + 1, current, wanted);
@@ -138,6 +172,7 @@ final class Successors {
     private void appendAsLeader(int leader) {
         World after = new World(world);
         after.appended++;
+        after.reversal.written(world.replicas[leader]);
         after.logs[leader] = World.plus(world.logs[leader], after.appended);
         after.perform(
                 leader,
@@ -149,7 +184,7 @@ final class Successors {
     private void trimAsLeader(int leader, int start) {
         World after = new World(world);
         after.trimmed++;
-        after.promises.giveUp(start);
+        after.promises.giveUp(world.reversal.kept(world.replicas[leader], start));
         after.perform(leader, ReplicaRules.step(world.replicas[leader], new Event.Trim(start)), Integer.MAX_VALUE);
         next.add(new Successor(
                 leader, WORK / 2, () -> "leader " + leader + " gives up all below offset " + start, after));

@@ -35,6 +35,7 @@ final class World {
     final List<Sent> sent;
 
     final Promises promises;
+    final Reversal reversal;
     int appended;
     int trimmed;
     private int begunAnew;
@@ -64,6 +65,7 @@ final class World {
         changeCanEnd = before.changeCanEnd;
         sent = new ArrayList<>(before.sent);
         promises = new Promises(before.promises);
+        reversal = before.reversal.copy();
         appended = before.appended;
         trimmed = before.trimmed;
         begunAnew = before.begunAnew;
@@ -71,6 +73,11 @@ final class World {
 
     /** A partition that was just created; its first replica leads. */
     World(Bounds bounds, Sabotage sabotage) {
+        this(bounds, sabotage, Reversal.none());
+    }
+
+    World(Bounds bounds, Sabotage sabotage, Reversal reversal) {
+        this.reversal = reversal;
         this.bounds = bounds;
         this.sabotage = sabotage;
         replicas = new ReplicaState[bounds.replicas()];
@@ -88,6 +95,12 @@ final class World {
     /** Members by the bits of two numbers; who is neither is a learner. */
     Members members(long generation, int current, int next) {
         return new Members(generation, ids(current), ids(next), ids((1 << replicas.length) - 1 & ~current & ~next));
+    }
+
+    /** Lets the metadata begin a generation with the same members. */
+    void beginGeneration() {
+        members = new Members(members.generation() + 1, members.current(), members.next(), members.learners());
+        changeCanEnd = false;
     }
 
     private static Set<ReplicaId> ids(int bits) {
@@ -162,7 +175,8 @@ final class World {
                 case Effect.Elected(int epoch) -> promises.elected(i, epoch, logs[i]);
                 case Effect.Commit(long highWatermark) -> {
                     if (step.state().role() instanceof Leading) {
-                        promises.commit(step.state().stored().currentEpoch(), logs[i], (int) highWatermark);
+                        int kept = reversal.kept(step.state(), highWatermark);
+                        promises.commit(step.state().stored().currentEpoch(), logs[i], kept);
                     }
                 }
                 case Effect.Stream stream -> {}
@@ -174,9 +188,10 @@ final class World {
         replicas[i] = sabotage.spoil(simpler(step.state()));
         int start = (int) replicas[i].log().startOffset();
         logs[i] = Promises.without(logs[i], start);
+        reversal.check(this, i);
         if (replicas[i].role() instanceof Leading leader) {
             int epoch = replicas[i].stored().currentEpoch();
-            promises.seen(i, epoch, logs[i], start, leader.ready());
+            promises.seen(i, epoch, logs[i], reversal.kept(replicas[i], start), leader.ready());
             send(stream(epoch, generation(replicas[i])), logs[i], (int) leader.wantedStart());
             if (sabotage == Sabotage.GIVES_UP_FIRST) {
                 trims[i] = (int) leader.wantedStart();
@@ -215,7 +230,11 @@ final class World {
 
     /** A log that was given up beyond its end goes on where it was to begin. */
     void restart(int i, int kept, int start) {
-        StoredState disk = replicas[i].stored();
+        restart(i, replicas[i].stored(), kept, start);
+    }
+
+    void restart(int i, StoredState stored, int kept, int start) {
+        StoredState disk = stored;
         if (sabotage == Sabotage.FORGETS_PROMISES) {
             disk = disk.withEpoch(disk.history().lastEpoch());
         }
@@ -230,6 +249,7 @@ final class World {
         replicas[i] = sabotage == Sabotage.KEEPS_HISTORY_BEFORE_RECORDS
                 ? new ReplicaState(id(i), disk, restored.log(), 0, 1, 0, restored.role())
                 : restored;
+        reversal.check(this, i);
     }
 
     private void send(int from, int to, Message message) {

@@ -49,12 +49,31 @@ final class WorldFingerprint {
                 print.add(stream == null ? -1 : stream.wantedStart() * 31 + Arrays.hashCode(stream.log()));
             }
         }
+        if (world.reversal.isSearched()) {
+            world.reversal.addTo(print);
+            addStreamsInUse(print, world);
+        }
         return print.value();
+    }
+
+    /** Adds what leaders have sent in the generations that some replica has yet to leave. */
+    private static void addStreamsInUse(Fingerprint print, World world) {
+        long oldest = Long.MAX_VALUE;
+        for (ReplicaState replica : world.replicas) {
+            oldest = Math.min(oldest, World.generation(replica));
+        }
+        for (int epoch = 0; epoch < world.bounds.epochs(); epoch++) {
+            for (long generation = oldest; generation <= world.members.generation(); generation++) {
+                Stream stream = world.streams[world.stream(epoch, generation)];
+                print.add(stream == null ? -1 : Arrays.hashCode(stream.log()));
+            }
+        }
     }
 
     private static void add(Fingerprint print, World world, int i, int[] names) {
         ReplicaState replica = world.replicas[i];
         print.add(replica.stored().currentEpoch());
+        print.add((int) World.generation(replica));
         print.add(replica.stored().history().hashCode());
         print.add((int) (replica.log().syncedOffset() + 64 * replica.log().startOffset()) + 4096 * world.trims[i]);
         print.add(Arrays.hashCode(world.logs[i]));
@@ -76,7 +95,7 @@ final class WorldFingerprint {
                 int[] synced = new int[names.length];
                 leader.synced().forEach((follower, offset) -> synced[names[follower.node()]] = 1 + offset.intValue());
                 print.add(Arrays.hashCode(synced));
-                if (world.trimmed > 0) {
+                if (world.trimmed > 0 || world.reversal.isSearched()) {
                     int[] starts = new int[names.length];
                     leader.starts()
                             .forEach((follower, offset) -> starts[names[follower.node()]] = 1 + offset.intValue());
