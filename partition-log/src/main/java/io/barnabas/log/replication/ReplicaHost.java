@@ -271,7 +271,8 @@ public final class ReplicaHost implements PartitionHost {
                 .thenApplyAsync(
                         stopped -> {
                             LocalReplica replica = opener.openFromDisk(id);
-                            replica.configure(spec);
+                            // The replica may have taken the generation of a newer specification.
+                            replica.configure(specs.getOrDefault(id, spec));
                             return replica;
                         },
                         blocking);
