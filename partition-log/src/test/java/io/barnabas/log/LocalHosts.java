@@ -10,6 +10,7 @@ import io.barnabas.log.replication.PartitionHostConfig;
 import io.barnabas.log.replication.ReplicaHost;
 import io.barnabas.log.replication.rules.Members;
 import io.barnabas.log.replication.rules.ReplicaId;
+import io.barnabas.log.replication.rules.Truncation;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.SpaceLimits;
 import io.barnabas.log.rules.ThrottledReplicas;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -228,7 +230,31 @@ final class LocalHosts implements AutoCloseable {
         });
     }
 
+    /** What the metadata say when a reversing link closes the topic. */
+    synchronized void seal(UUID partition) {
+        PartitionSpec spec = specs.get(partition);
+        tell(spec, nextGeneration(spec.members()), spec.config().ofCopy(), spec.truncations());
+    }
+
+    /** What the metadata say when a reversing link truncates the partition. */
+    synchronized void truncate(UUID partition, long offset) {
+        PartitionSpec spec = specs.get(partition);
+        Members members = nextGeneration(spec.members());
+        List<Truncation> truncations = new ArrayList<>(spec.truncations());
+        truncations.add(new Truncation(members.generation(), offset));
+        tell(spec, members, spec.config(), truncations);
+    }
+
+    private static Members nextGeneration(Members members) {
+        return new Members(members.generation() + 1, members.current(), members.next(), members.learners());
+    }
+
     private synchronized void tell(PartitionSpec spec, Members members) {
+        PartitionSpec newest = specs.get(spec.partitionId());
+        tell(spec, members, newest.config(), newest.truncations());
+    }
+
+    private void tell(PartitionSpec spec, Members members, LogConfig config, List<Truncation> truncations) {
         add(new PartitionSpec(
                 spec.partitionId(),
                 spec.topic(),
@@ -237,7 +263,8 @@ final class LocalHosts implements AutoCloseable {
                 members,
                 OptionalInt.empty(),
                 spec.epoch(),
-                specs.get(spec.partitionId()).config()));
+                config,
+                truncations));
     }
 
     LocalNetwork network() {
@@ -293,7 +320,8 @@ final class LocalHosts implements AutoCloseable {
                 spec.members(),
                 spec.firstLeader(),
                 spec.epoch(),
-                config));
+                config,
+                spec.truncations()));
     }
 
     private void add(PartitionSpec spec) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cuts the power under logs that share a journal; see {@link JournalSimulation}. */
 @Tag("search")
@@ -47,6 +48,19 @@ class JournalPowerLossTest {
             }
             assertThat(step).isPositive();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTruncationOfCommittedRecordsIsFinishedAtWhicheverStepThePowerGoes(boolean isBelowStart) throws Exception {
+        Seeds.run("truncation of committed records", Seeds.bound(1, 6), random -> {
+            long seed = random.nextLong();
+            int step = 0;
+            while (new JournalSimulation(seed, Sabotage.NONE).crashDuringCommittedTruncation(step, isBelowStart)) {
+                step++;
+            }
+            assertThat(step).isGreaterThan(10);
+        });
     }
 
     @Test

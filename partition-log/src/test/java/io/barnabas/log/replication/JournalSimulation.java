@@ -13,6 +13,12 @@ import io.barnabas.log.journal.JournalScan;
 import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.journal.LogIdentity;
 import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.log.replication.rules.Effect;
+import io.barnabas.log.replication.rules.LeaderHistory;
+import io.barnabas.log.replication.rules.Members;
+import io.barnabas.log.replication.rules.ReplicaId;
+import io.barnabas.log.replication.rules.ReplicaTruncation;
+import io.barnabas.log.replication.rules.StoredState;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.Batches;
 import io.barnabas.log.rules.ProducerLedger;
@@ -208,6 +214,40 @@ final class JournalSimulation {
         return wasKilled;
     }
 
+    /**
+     * Cuts the power at a step of a truncation of committed records, some of which are durable in the journal only. The log is
+     * trimmed before, and the offset may lie below its start.
+     *
+     * @return whether the truncation reached that step
+     */
+    boolean crashDuringCommittedTruncation(long step, boolean isBelowStart) throws IOException {
+        Log log = logs.getFirst();
+        List<Long> ends = new ArrayList<>();
+        for (int i = 0; i < 12; i++) {
+            log.append(i < 10 ? SMALL : 10);
+            runAll();
+            ends.add(log.log.endOffset());
+        }
+        log.start = ends.get(4);
+        log.log.trim(log.start);
+        log.append(10);
+        runAll();
+        long offset = ends.get(isBelowStart ? 1 : 6);
+        log.beginTruncation(offset);
+        disk.cutPowerAtStep(step);
+        try {
+            log.log.close();
+            log.open(ReplicaLog.Replay.NOTHING);
+        } catch (IOException e) {
+            assertThat(disk.isLost()).as("%s", e).isTrue();
+        }
+        boolean wasCut = disk.isLost();
+        crashAndCheck();
+        assertThat(log.log.endOffset()).isEqualTo(offset);
+        assertThat(log.log.startOffset()).isEqualTo(Math.min(offset, ends.get(4)));
+        return wasCut;
+    }
+
     private void runAll() {
         while (!rounds.isEmpty() || !syncs.isEmpty()) {
             runOne(rounds);
@@ -263,6 +303,8 @@ final class JournalSimulation {
         private long start;
         private long durableEnd;
         private boolean isTruncating;
+        /** Stands for the replica's stored state. */
+        private StoredState state = new StoredState(0, LeaderHistory.NEW, Members.of(1, new ReplicaId(1, 1)));
 
         Log(UUID partition) {
             this.partition = partition;
@@ -287,6 +329,22 @@ final class JournalSimulation {
                     .log();
             truncations = 0;
             isTruncating = false;
+            for (Effect effect : ReplicaTruncation.finish(state, log.startOffset(), log.endOffset())) {
+                if (effect instanceof Effect.Store(StoredState finished)) {
+                    state = finished;
+                    // The journal of a crash stays until all logs are open.
+                    log.close();
+                    open(replay);
+                } else {
+                    log.shorten(effect);
+                }
+            }
+        }
+
+        void beginTruncation(long offset) {
+            state = ReplicaTruncation.begin(state, state.members(), offset);
+            batches.tailMap(offset).clear();
+            durableEnd = offset;
         }
 
         void change() {

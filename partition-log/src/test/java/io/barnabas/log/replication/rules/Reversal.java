@@ -117,8 +117,7 @@ final class Reversal {
     }
 
     boolean takesClients(ReplicaState leader) {
-        return World.generation(leader) < sealedIn
-                && (closed >> leader.self().node() & 1) == 0;
+        return World.generation(leader) < sealedIn && (closed >> leader.self().node() & 1) == 0;
     }
 
     void written(ReplicaState leader) {

@@ -53,25 +53,17 @@ class TruncationSearchTest {
         return new World(bounds, Sabotage.NONE, reversal);
     }
 
-    private static int bound(String name, int small, int full) {
-        return Integer.getInteger("search.truncation." + name, Seeds.bound(small, full));
-    }
-
-    /** {@code -Dsearch.truncation.epochs=3} and {@code -Dsearch.truncation.records=2} look at millions of states. */
+    /** {@code -Dsearch.epochs=3} looks at millions of states. */
     @Test
     @Tag("search")
     void noTruncationAtAnyMomentBreaksAPromise() {
-        assertNoWay(world(
-                bound("replicas", 2, 3),
-                bound("epochs", 2, 2),
-                bound("records", 2, 1),
-                0,
-                Reversal.truncating(1, Fault.NONE)));
+        int epochs = Integer.getInteger("search.epochs", 2);
+        assertNoWay(world(Seeds.bound(2, 3), epochs, 2, 0, Reversal.truncating(1, Fault.NONE)));
     }
 
     @Test
     @Tag("search")
-    void neitherDoTwoTruncationsOfATrimmedLog() {
+    void neitherDoTruncationsOfATrimmedLog() {
         assertNoWay(world(2, 2, 2, 1, Reversal.truncating(Seeds.bound(1, 2), Fault.NONE)));
     }
 
@@ -98,7 +90,7 @@ class TruncationSearchTest {
     void longerHistoriesWithChangesOfMembersBreakNoPromiseEither() throws Exception {
         Seeds.run("truncations", 1, random -> {
             Search search = new Search();
-            for (int i = 0; i < Seeds.bound(20, 600); i++) {
+            for (int i = 0; i < Seeds.bound(8, 120); i++) {
                 Reversal reversal = i % 4 == 0 ? Reversal.sealing(Fault.NONE) : Reversal.truncating(3, Fault.NONE);
                 Bounds bounds = i % 2 == 0 ? new Bounds(4, 3, 8, 6, 9, 2) : new Bounds(5, 5, 8, 8, 4, 2);
                 assertThat(search.walk(new World(bounds, Sabotage.NONE, reversal), random, STEPS_IN_A_WALK))

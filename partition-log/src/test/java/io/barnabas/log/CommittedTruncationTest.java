@@ -1,0 +1,245 @@
+package io.barnabas.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.inspect.Finding;
+import io.barnabas.log.inspect.LogVerifier;
+import io.barnabas.log.inspect.ReplicaPaths;
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.rules.Seeds;
+import io.barnabas.log.rules.TransactionEnd;
+import io.barnabas.log.segment.PowerLossFiles;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.IsolationLevel;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Truncates committed records of real replicas, as the reversal of a link does. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Execution(ExecutionMode.CONCURRENT)
+class CommittedTruncationTest {
+
+    private static final LogConfig SMALL = LogConfig.DEFAULT.with(new LogConfig.Segments(300, 60_000, 100));
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aReplicaThatMissesTwoTruncationsEndsWithTheLogOfTheOthers() throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.SYNC)) {
+            UUID partition = hosts.create("t", SMALL);
+            write(hosts.leader(partition), "old", 12);
+            soon().until(() -> replica(hosts, 3, partition).offsets().highWatermark() == 12);
+            int oldEpoch = hosts.leader(partition).leadership().epoch();
+            hosts.stop(3);
+            hosts.seal(partition);
+            assertThat(point(hosts, partition, 4)).isEqualTo(new TruncationPoint.Found(2, 12, 4));
+
+            hosts.truncate(partition, 4);
+            assertThat(point(hosts, partition, 4)).isEqualTo(new TruncationPoint.Found(3, 4, 4));
+            assertThat(hosts.leader(partition).endOf(oldEpoch).endOffset()).isEqualTo(4);
+            copy(hosts, partition, "second", 4, 10);
+            hosts.truncate(partition, 7);
+            copy(hosts, partition, "third", 7, 9);
+
+            hosts.start(3);
+            List<String> expected = List.of(
+                    "0=old", "1=old", "2=old", "3=old", "4=second", "5=second", "6=second", "7=third", "8=third");
+            for (int node = 1; node <= 3; node++) {
+                PartitionReplica replica = replica(hosts, node, partition);
+                soon().until(() -> replica.offsets().highWatermark() == 9);
+                assertThat(Batches.readAll(replica)).as("node %d", node).isEqualTo(expected);
+            }
+            hosts.stop(3);
+            List<Finding> findings = new ArrayList<>();
+            for (ReplicaPaths paths : ReplicaPaths.at(hosts.directory(3))) {
+                LogVerifier.verify(paths, findings::add);
+            }
+            assertThat(findings).isEmpty();
+        }
+    }
+
+    @Test
+    void noTransactionIsLeftOpenAndNothingLateTakesAnOffset() throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
+            UUID partition = hosts.create("t", SMALL);
+            PartitionReplica leader = hosts.leader(partition);
+            append(leader, Batches.of("a", "b"));
+            transact(leader, 1, CompletableFuture.completedFuture(Optional.empty()))
+                    .get();
+            transact(leader, 2, CompletableFuture.completedFuture(Optional.empty()))
+                    .get();
+            assertThat(end(leader, 1, true)).isEqualTo(new AppendOutcome.Appended(4, 0));
+            assertThat(leader.truncationPoint(3).get().toString()).contains("still takes the records of clients");
+
+            CompletableFuture<Optional<AppendOutcome.Refused>> coordinator = new CompletableFuture<>();
+            CompletableFuture<AppendOutcome> late = transact(leader, 3, coordinator);
+            hosts.seal(partition);
+            coordinator.complete(Optional.empty());
+            assertThat(late.get()).isInstanceOf(AppendOutcome.Refused.class);
+            assertThat(leader.truncationPoint(3).get().toString()).contains("open transaction");
+            assertThat(end(leader, 2, false)).isEqualTo(new AppendOutcome.Appended(5, 0));
+            assertThat(List.of(1, 2, 3, 5, 6, 7))
+                    .map(fork -> point(hosts, partition, fork).offset())
+                    .containsExactly(0L, 2L, 2L, 2L, 6L, 6L);
+
+            hosts.truncate(partition, 2);
+            assertThat(end(hosts.leader(partition), 2, false)).isInstanceOf(AppendOutcome.Duplicate.class);
+            copy(hosts, partition, "new", 2, 8);
+            PartitionReplica again = hosts.leader(partition);
+            assertThat(again.offsets()).isEqualTo(new PartitionReplica.Offsets(0, 8, 8, 8));
+            assertThat(again.producers().get()).isEmpty();
+            ReadOutcome.Records read = (ReadOutcome.Records) again.read(3, 1_000, true, IsolationLevel.READ_COMMITTED);
+            read.records().release();
+            assertThat(read.aborted()).isEmpty();
+        }
+    }
+
+    @Test
+    void aLogThatIsCompactedOrHasLostTheForkOffsetBeginsAnew() throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
+            UUID compacted = hosts.create("c", SMALL.with(new LogConfig.Compaction(true, 0, 0, Long.MAX_VALUE, 0.5)));
+            append(hosts.leader(compacted), Batches.keyed("key", "first"));
+            append(hosts.leader(compacted), Batches.keyed("key", "second"));
+            hosts.seal(compacted);
+            assertThat(point(hosts, compacted, 1).offset()).isZero();
+            assertThat(point(hosts, compacted, 2).removesRecords()).isFalse();
+
+            UUID trimmed = hosts.create("t", SMALL);
+            write(hosts.leader(trimmed), "old", 12);
+            hosts.leader(trimmed).trimTo(10).get();
+            hosts.seal(trimmed);
+            assertThat(point(hosts, trimmed, 1).offset()).isZero();
+            hosts.truncate(trimmed, 0);
+            copy(hosts, trimmed, "new", 0, 2);
+            hosts.stop(1);
+            hosts.start(1);
+            assertThat(Batches.readAll(hosts.leader(trimmed))).containsExactly("0=new", "1=new");
+        }
+    }
+
+    @Test
+    void aFailedReplicaThatIsRecoveredDoesNotBringTheRecordsBack() throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
+            UUID partition = hosts.create("t", SMALL);
+            write(hosts.leader(partition), "old", 12);
+            hosts.seal(partition);
+            hosts.stop(1);
+            Files.delete(hosts.directory(1).resolve("partitions/" + partition + "/log/" + "0".repeat(20) + ".log"));
+            hosts.truncate(partition, 9);
+            hosts.start(1);
+            assertThat(replica(hosts, 1, partition).status().failure()).isPresent();
+            hosts.recover(1, partition);
+            assertThat(Batches.readAll(hosts.leader(partition))).endsWith("8=old");
+        }
+    }
+
+    /** {@code JournalPowerLossTest} tries every step on the files alone. */
+    @Test
+    @Tag("search")
+    void aPowerCutLeavesNoTruncationHalfDone() throws Exception {
+        Seeds.run("power cut in a truncation", Seeds.bound(1, 3), random -> {
+            AtomicReference<PowerLossFiles> disk = new AtomicReference<>(new PowerLossFiles(random.split()));
+            Path home = Files.createTempDirectory(directory, "node");
+            try (LocalHosts hosts = new LocalHosts(home, 1, FlushMode.SYNC, id -> disk.get())) {
+                UUID partition = hosts.create("t", SMALL);
+                write(hosts.leader(partition), "old", 12);
+                hosts.seal(partition);
+                disk.get().cutPowerAtStep(random.nextInt(30));
+                hosts.truncate(partition, 2);
+                disk.get().cutPower();
+                hosts.stop(1);
+                disk.set(disk.get().afterPowerLoss(random));
+
+                hosts.open(1, SMALL);
+                assertThat(replica(hosts, 1, partition).status().failure()).isEmpty();
+                assertThat(replica(hosts, 1, partition).offsets().logEndOffset())
+                        .as("the truncation has not begun, or is finished")
+                        .isIn(12L, 2L);
+                hosts.stop(1);
+                hosts.start(1);
+                assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=old", "1=old");
+            }
+        });
+    }
+
+    private static ConditionFactory soon() {
+        return await().atMost(Duration.ofMinutes(3)).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10));
+    }
+
+    private static PartitionReplica replica(LocalHosts hosts, int node, UUID partition) {
+        return hosts.host(node).replica(partition).orElseThrow();
+    }
+
+    private static TruncationPoint.Found point(LocalHosts hosts, UUID partition, long forkOffset) {
+        return (TruncationPoint.Found) soon().until(
+                        () -> hosts.leader(partition)
+                                .truncationPoint(forkOffset)
+                                .get(),
+                        TruncationPoint.Found.class::isInstance);
+    }
+
+    private static void write(PartitionReplica leader, String value, int records) throws Exception {
+        for (int i = 0; i < records; i++) {
+            append(leader, Batches.of(value));
+        }
+    }
+
+    private static void append(PartitionReplica leader, ByteBuffer batch) throws Exception {
+        assertThat(leader.append(batch, Acks.MAJORITY).get()).isInstanceOf(AppendOutcome.Appended.class);
+    }
+
+    /** Appends copied batches, each again if the leader changes. */
+    private static void copy(LocalHosts hosts, UUID partition, String value, long from, long to) {
+        for (long offset = from; offset < to; offset++) {
+            ByteBuffer batch = Batches.of(value);
+            BatchHeader.writeBaseOffset(batch, 0, offset);
+            ByteBuffer copied = BatchHeader.parse(batch, 0).copied(batch, offset);
+            soon().until(
+                            () -> hosts.leader(partition)
+                                    .append(copied.duplicate(), Acks.MAJORITY)
+                                    .get(),
+                            outcome -> !(outcome instanceof AppendOutcome.Refused));
+        }
+    }
+
+    /** Sends the first batch of a transaction, which waits for the coordinator's answer. */
+    private static CompletableFuture<AppendOutcome> transact(
+            PartitionReplica leader, long producer, CompletableFuture<Optional<AppendOutcome.Refused>> answer) {
+        ProducerContext context = new ProducerContext() {
+            @Override
+            public CompletableFuture<Optional<AppendOutcome.Refused>> enterTransaction() {
+                return answer;
+            }
+
+            @Override
+            public boolean isEarlierBatchMissing() {
+                return false;
+            }
+        };
+        return leader.append(Batches.transactional(producer, 0, 0, "value"), Acks.MAJORITY, context, () -> {});
+    }
+
+    private static AppendOutcome end(PartitionReplica leader, long producer, boolean commits) throws Exception {
+        return leader.endTransaction(new TransactionEnd(producer, (short) 1, commits, 1, TransactionEnd.ToldBy.EPOCH))
+                .get();
+    }
+}
