@@ -64,7 +64,7 @@ class TruncationSearchTest {
     @Test
     @Tag("search")
     void neitherDoTruncationsOfATrimmedLog() {
-        assertNoWay(world(2, 2, 2, 1, Reversal.truncating(Seeds.bound(1, 2), Fault.NONE)));
+        assertNoWay(world(2, 2, Seeds.bound(1, 2), 1, Reversal.truncating(Seeds.bound(1, 2), Fault.NONE)));
     }
 
     @Test
