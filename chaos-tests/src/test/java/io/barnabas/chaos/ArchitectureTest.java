@@ -40,7 +40,7 @@ class ArchitectureTest {
                         |                 | security.login security.quota text frame (root) balance offsets link.status
                         | http            | metrics health schema share topic kafka config client manual telemetry
                         |                 | security.access security.login text proto tls (root) schema.rules
-                        |                 | schema.format balance link.status link.message
+                        |                 | schema.format balance link.status link.message link.failover
             services    | metrics         | health balance kafka config client security.access tls link.status link.report
                         | balance         | kafka config client text (root)
                         | health          | backup kafka config client security.access text link.status link.report

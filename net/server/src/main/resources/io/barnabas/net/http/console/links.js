@@ -17,6 +17,8 @@ const seconds = ms => ms === null ? 'unknown'
 
 const figure = value => value === null ? 'unknown' : number(value)
 
+const some = names => names.slice(0, 5).join(', ') + (names.length > 5 ? ` and ${number(names.length - 5)} more` : '')
+
 const words = (command, link) => ['link', command, ...operands(link.name)]
 
 /** Marks a mirror topic on its page. A user who may not describe the cluster sees nothing. */
@@ -46,7 +48,7 @@ function Link({ link, refresh }) {
   return html`<section class="card" aria-label=${`Link ${link.name}`}>
     <h2>${link.name}: <span class=${style}>${text}</span></h2>
     <p class="soft long">${count(link.topics.length, 'topic')} from ${link.source}, ${link.state.replace('_', ' ')} since ${time(link.stateSinceMs).slice(0, 19)} UTC.</p>
-    ${report && html`<div class="state warn" role="status"><div>${[...report.losses, ...report.notes].map(line => html`<div class="long help">${line}</div>`)}</div></div>`}
+    ${report && html`<div class="state warn" role="status"><div>${reportLines(report).map(line => html`<div class="long help">${line}</div>`)}</div></div>`}
     ${link.problems.map(problem => html`<${Problem} problem=${problem} />`)}
     ${isMirroring(link) && html`<${Figures} link=${link} />`}
     <${Topics} link=${link} />
@@ -57,9 +59,8 @@ function Link({ link, refresh }) {
 }
 
 function Problem({ problem: { kind, text, advice, partitions } }) {
-  const named = partitions.slice(0, 5).join(', ') + (partitions.length > 5 ? ` and ${number(partitions.length - 5)} more` : '')
   return html`<div class=${kind === 'not_mirrored' ? 'state' : 'state warn'}><div class="long">
-    ${text} ${named && `This concerns ${named}. `}<span class="help">${advice}</span></div></div>`
+    ${text} ${partitions.length > 0 && `This concerns ${some(partitions)}. `}<span class="help">${advice}</span></div></div>`
 }
 
 const Figures = ({ link }) => html`<div class="tiles">
@@ -77,6 +78,11 @@ function Topics({ link }) {
   ]} />`
 }
 
+function reportLines({ partitions, losses, notes }) {
+  const blocked = partitions.filter(one => !one.writable).map(one => `${one.topic}:${one.partition}`)
+  return [...blocked.length > 0 ? [`Clients cannot write to ${some(blocked)} yet.`] : [], ...losses, ...notes]
+}
+
 /** Rehearses the failover, and asks with what the nodes say would be lost. */
 async function failOver(link, onDone) {
   const order = { action: 'failover', name: link.name }
@@ -84,8 +90,9 @@ async function failOver(link, onDone) {
   return confirmAction({
     title: `Fail link ${link.name} over?`,
     loses: html`<p>The link stops for good, and clients can write to its ${count(link.topics.length, 'topic')} here.</p>
-      ${rehearsal.losses.map(loss => html`<p>${loss}</p>`)}`,
-    details: rehearsal.notes.map(note => html`<p class="soft">${note}</p>`),
+      ${rehearsal.sourceAnswers && html`<p><b>The source still answers.</b> After a failover both clusters take writes, and their topics diverge.${' '}
+        The command with --drain loses nothing.</p>`}
+      ${reportLines(rehearsal).map(line => html`<p>${line}</p>`)}`,
     words: words('failover', link),
     typed: link.name,
     label: 'Fail over',

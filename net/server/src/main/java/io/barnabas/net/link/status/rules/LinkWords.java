@@ -1,5 +1,6 @@
 package io.barnabas.net.link.status.rules;
 
+import io.barnabas.net.link.report.LinkProblem;
 import io.barnabas.net.text.Words;
 import java.time.Duration;
 import java.util.Locale;
@@ -31,12 +32,14 @@ public final class LinkWords {
         Long lagMs = link.lagMs();
         Long records = link.recordsBehind();
         Long contactMs = link.contactAgeMs();
-        boolean isSilent = contactMs != null && contactMs >= SHORT_MS;
-        String contact = isSilent ? "; the source last answered " + age(contactMs) : "";
+        boolean isSilent = (contactMs != null && contactMs >= SHORT_MS)
+                || link.state() == LinkStatus.State.PAUSED
+                || link.problems().stream().anyMatch(problem -> problem.kind() == LinkProblem.Kind.SOURCE_UNREACHABLE);
+        String contact = isSilent && contactMs != null ? "; the source last answered " + age(contactMs) : "";
         if (records == null) {
             return (lagMs == null ? "lag unknown" : time(lagMs) + " and an unknown number of records behind") + contact;
         }
-        // A source that does not answer may have taken more records.
+        // A source that does not answer, or is not asked, may have taken more records.
         String counted = (isSilent ? "at least " : "") + Words.count(records, "record") + " behind";
         return (lagMs == null ? counted + ", lag in seconds unknown" : time(lagMs) + " and " + counted) + contact;
     }
