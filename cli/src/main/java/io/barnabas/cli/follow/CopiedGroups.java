@@ -4,6 +4,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Controls;
 import io.barnabas.net.compare.ClusterReader;
 import io.barnabas.net.compare.rules.Item;
+import io.barnabas.net.mirror.SourceGroups;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -24,9 +24,6 @@ import org.apache.kafka.common.errors.UnknownMemberIdException;
  * same in both clusters, so they hold here as they are.
  */
 final class CopiedGroups {
-
-    private static final String SHARE = "share";
-    private static final Set<String> PROTOCOLS = Set.of("", "consumer", "streams", SHARE);
 
     private final ClusterReader source;
     private final ClusterReader here;
@@ -43,10 +40,8 @@ final class CopiedGroups {
 
     /** Returns those positions of the other cluster's groups that a test selects by partition and offset. */
     Map<Item, Map<TopicPartition, OffsetAndMetadata>> read(BiPredicate<TopicPartition, Long> wanted) {
-        List<Item> groups = source.cluster().get(source.admin().listGroups().all()).stream()
-                .filter(group -> PROTOCOLS.contains(group.protocol()))
-                .map(CopiedGroups::item)
-                .toList();
+        List<Item> groups = SourceGroups.withPositions(
+                source.cluster().get(source.admin().listGroups().all()));
         Map<Item, Map<TopicPartition, OffsetAndMetadata>> all = new HashMap<>();
         source.committed(groups)
                 .forEach((group, positions) -> positions.forEach((id, position) -> {
@@ -57,10 +52,6 @@ final class CopiedGroups {
                     }
                 }));
         return all;
-    }
-
-    private static Item item(GroupListing group) {
-        return Item.group(group.groupId(), group.protocol().equals(SHARE));
     }
 
     /** Sets the positions that have changed. A group that this cluster refuses is reported, and does not stop the others. */

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.cli.compare.ComparisonReport;
 import io.barnabas.cli.compare.ReadProgress;
-import io.barnabas.cli.follow.CopiedTopics.Copy;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.PartitionRef;
@@ -18,6 +17,8 @@ import io.barnabas.net.compare.rules.MovingStarts;
 import io.barnabas.net.compare.rules.RecordTally;
 import io.barnabas.net.compare.rules.RecordTally.Range;
 import io.barnabas.net.config.DynamicKeys;
+import io.barnabas.net.mirror.CopiedTopics;
+import io.barnabas.net.mirror.CopiedTopics.Copy;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.HashMap;

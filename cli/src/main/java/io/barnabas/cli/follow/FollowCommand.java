@@ -5,6 +5,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.net.compare.ClusterReader;
+import io.barnabas.net.mirror.CopiedTopics;
 import io.barnabas.net.mirror.rules.TopicSelection;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -121,10 +122,11 @@ public final class FollowCommand implements Runnable {
             }
             ClusterReader source = new ClusterReader(otherCluster, sourceAdmin);
             ClusterReader here = new ClusterReader(cluster, admin);
-            CopiedTopics topics =
-                    new CopiedTopics(source, sourceId, here, selection, Optional.ofNullable(replicas), out);
+            FollowingTopics destination =
+                    new FollowingTopics(here, sourceId, selection, Optional.ofNullable(replicas), out);
+            CopiedTopics topics = new CopiedTopics(source, sourceId, destination);
             CopiedGroups groups = new CopiedGroups(source, here, out);
-            topics.checkSelection(finish);
+            destination.checkSelection(source, finish);
             try (Following following = new Following(source, here, topics, groups, progress)) {
                 if (finish) {
                     new Cutover(source, here, following, topics, groups, progress)

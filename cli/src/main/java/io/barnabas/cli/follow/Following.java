@@ -2,7 +2,6 @@ package io.barnabas.cli.follow;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.cli.follow.CopiedTopics.Copy;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Pause;
@@ -10,6 +9,8 @@ import io.barnabas.cli.shared.Progress;
 import io.barnabas.cli.shared.rules.Work;
 import io.barnabas.net.Causes;
 import io.barnabas.net.compare.ClusterReader;
+import io.barnabas.net.mirror.CopiedTopics;
+import io.barnabas.net.mirror.CopiedTopics.Copy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.Admin;
@@ -66,15 +68,32 @@ public record ClusterReader(ClusterAccess cluster, Admin admin) {
 
     /** Returns all settings of topics, with the source of each value. */
     public Map<String, Config> settings(Collection<String> topics) {
+        return settings(topics, ClusterReader::fail);
+    }
+
+    /** As {@link #settings(Collection)}, but a topic that cannot be read goes to {@code failures} and is left out. */
+    public Map<String, Config> settings(Collection<String> topics, BiConsumer<String, ClusterException> failures) {
         Map<String, Config> settings = new HashMap<>();
         for (List<String> page : pages(topics, PAGE)) {
-            cluster.get(admin.describeConfigs(page.stream()
-                                    .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
-                                    .toList())
-                            .all())
-                    .forEach((topic, config) -> settings.put(topic.name(), config));
+            admin.describeConfigs(page.stream()
+                            .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
+                            .toList())
+                    .values()
+                    .forEach((topic, answer) -> add(settings, topic.name(), () -> cluster.get(answer), failures));
         }
         return settings;
+    }
+
+    private static <K, V> void add(Map<K, V> into, K key, Supplier<V> read, BiConsumer<K, ClusterException> failures) {
+        try {
+            into.put(key, read.get());
+        } catch (ClusterException e) {
+            failures.accept(key, e);
+        }
+    }
+
+    private static void fail(Object unused, ClusterException failure) {
+        throw failure;
     }
 
     /**
@@ -107,16 +126,30 @@ public record ClusterReader(ClusterAccess cluster, Admin admin) {
 
     /** Returns the committed offsets of the consumer groups, and the start offsets of the share groups, among some items. */
     public Map<Item, Map<TopicPartition, OffsetAndMetadata>> committed(Collection<Item> items) {
+        return committed(items, ClusterReader::fail);
+    }
+
+    /** As {@link #committed(Collection)}, but a group that cannot be read goes to {@code failures} and is left out. */
+    public Map<Item, Map<TopicPartition, OffsetAndMetadata>> committed(
+            Collection<Item> items, BiConsumer<Item, ClusterException> failures) {
         Map<Item, Map<TopicPartition, OffsetAndMetadata>> all = new HashMap<>();
         for (List<String> page : pages(names(items, Item.Kind.GROUP), PAGE)) {
             var answers = admin.listConsumerGroupOffsets(
                     page.stream().collect(Collectors.toMap(id -> id, _ -> new ListConsumerGroupOffsetsSpec())));
-            page.forEach(id -> all.put(Item.group(id, false), ofGroup(id, answers.partitionsToOffsetAndMetadata(id))));
+            page.forEach(id -> add(
+                    all,
+                    Item.group(id, false),
+                    () -> ofGroup(id, answers.partitionsToOffsetAndMetadata(id)),
+                    failures));
         }
         for (List<String> page : pages(names(items, Item.Kind.SHARE_GROUP), PAGE)) {
             var answers = admin.listShareGroupOffsets(
                     page.stream().collect(Collectors.toMap(id -> id, _ -> new ListShareGroupOffsetsSpec())));
-            page.forEach(id -> all.put(Item.group(id, true), starts(ofGroup(id, answers.partitionsToOffsetInfo(id)))));
+            page.forEach(id -> add(
+                    all,
+                    Item.group(id, true),
+                    () -> starts(ofGroup(id, answers.partitionsToOffsetInfo(id))),
+                    failures));
         }
         return all;
     }

@@ -177,6 +177,14 @@ public final class SecurityKeys {
         return text("PEM, PKCS12 or JKS", Set.of("PEM", "PKCS12", "JKS")::contains);
     }
 
+    /** Returns the principals in a value of {@code super.users}. */
+    public static Set<String> superUsers(String value) {
+        return Stream.of(value.split(";"))
+                .map(String::strip)
+                .filter(user -> !user.isEmpty())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
     private static boolean areUsers(String value) {
         return value.isEmpty()
                 || Stream.of(value.split(";")).allMatch(user -> user.strip().startsWith("User:"));

@@ -55,7 +55,7 @@ public final class TopicConfigs {
             Integer.MAX_VALUE - 8,
             """
             Largest record in a compressed batch, in bytes when it is decompressed.""");
-    static final Setting<Integer> MIN_INSYNC_REPLICAS =
+    public static final Setting<Integer> MIN_INSYNC_REPLICAS =
             both("min.insync.replicas", "min.insync.replicas", integer(1), 1, """
             Number of replicas that must have a record before acks=all is answered. A majority must in any case.""");
 

@@ -3,6 +3,7 @@ package io.barnabas.net.link;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.failover.Failovers;
 import io.barnabas.net.link.status.LinkCheckpoints;
+import io.barnabas.net.link.sync.Synchronizer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -16,13 +17,19 @@ final class LinkParts implements AutoCloseable {
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
+    private final Synchronizer synchronizer;
     private final Failovers failovers;
 
     /** Starts all parts. */
     LinkParts(Broker broker) {
         LOG.info("node {} starts its work for links", broker.nodeId());
         keep(LinkCheckpoints.start(broker));
+        synchronizer = keep(new Synchronizer(broker));
         failovers = new Failovers(broker, _ -> CompletableFuture.completedFuture(null));
+    }
+
+    Synchronizer synchronizer() {
+        return synchronizer;
     }
 
     Failovers failovers() {

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -121,10 +120,7 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
                 kerberos(listeners),
                 new AccessControl.Settings(
                         !get(SecurityKeys.AUTHORIZER).isEmpty(),
-                        Stream.of(get(SecurityKeys.SUPER_USERS).split(";"))
-                                .map(String::strip)
-                                .filter(user -> !user.isEmpty())
-                                .collect(Collectors.toUnmodifiableSet()),
+                        SecurityKeys.superUsers(get(SecurityKeys.SUPER_USERS)),
                         get(SecurityKeys.OPEN_WITHOUT_RULES)));
     }
 

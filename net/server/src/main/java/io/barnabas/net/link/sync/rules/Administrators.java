@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.access.ResourceKind;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -20,15 +21,17 @@ public record Administrators(Set<String> superUsers, Set<String> byAcl, boolean 
     /**
      * Finds the administrators.
      *
-     * @param own the ACLs that no link has brought
+     * @param isOwn whether no link has brought an ACL
      * @param openWithoutRules {@code allow.everyone.if.no.acl.found}
      */
-    public static Administrators of(Set<String> superUsers, Collection<AccessRule> own, boolean openWithoutRules) {
+    public static Administrators of(
+            Set<String> superUsers, Collection<AccessRule> all, Predicate<AccessRule> isOwn, boolean openWithoutRules) {
         List<AccessRule> ofCluster =
-                own.stream().filter(Administrators::isOfCluster).toList();
+                all.stream().filter(Administrators::isOfCluster).toList();
         return new Administrators(
                 superUsers,
                 ofCluster.stream()
+                        .filter(isOwn)
                         .filter(rule -> rule.allows()
                                 && (rule.operation() == Operation.ALTER || rule.operation() == Operation.ALL))
                         .map(AccessRule::principal)

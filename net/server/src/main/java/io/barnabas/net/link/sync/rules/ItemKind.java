@@ -17,6 +17,7 @@ public enum ItemKind {
     QUOTA("quota:"),
     GROUP_SETTINGS("group-settings:"),
     GROUP_OFFSETS("group-offsets:"),
+    SHARE_OFFSETS("share-offsets:"),
     /** A failed-over link of the source, whose items this link has taken over. */
     INHERITANCE("inherited:");
 
@@ -30,10 +31,14 @@ public enum ItemKind {
         return prefix + name;
     }
 
+    public boolean isKindOf(String key) {
+        return key.startsWith(prefix);
+    }
+
     /** Returns the names of the items of this kind among some keys. */
     public Set<String> names(Set<String> keys) {
         return keys.stream()
-                .filter(key -> key.startsWith(prefix))
+                .filter(this::isKindOf)
                 .map(key -> key.substring(prefix.length()))
                 .collect(Collectors.toSet());
     }

@@ -30,6 +30,13 @@ public record OffsetPlan(
             Set<TopicPartition> expiring,
             boolean isOwned) {
 
+        /** Returns the partitions whose offsets the link has brought, and the source no longer has. */
+        public Set<TopicPartition> removable() {
+            return here.keySet().stream()
+                    .filter(id -> isOwned && !source.containsKey(id))
+                    .collect(Collectors.toSet());
+        }
+
         /** Returns the partitions whose ends the plan depends on. */
         public Set<TopicPartition> outdated() {
             return source.entrySet().stream()
@@ -42,7 +49,7 @@ public record OffsetPlan(
 
     /** @param ends the offsets below which the standby has committed all records */
     public static OffsetPlan of(Sides group, Map<TopicPartition, Long> ends) {
-        OffsetPlan plan = new OffsetPlan(new HashMap<>(), new HashSet<>(), new HashSet<>());
+        OffsetPlan plan = new OffsetPlan(new HashMap<>(), group.removable(), new HashSet<>());
         Set<TopicPartition> outdated = group.outdated();
         group.source().forEach((id, position) -> {
             if (!outdated.contains(id)) {
@@ -58,11 +65,6 @@ public record OffsetPlan(
                 plan.written.put(id, wanted);
             }
         });
-        if (group.isOwned()) {
-            group.here().keySet().stream()
-                    .filter(id -> !group.source().containsKey(id))
-                    .forEach(plan.removed::add);
-        }
         return plan;
     }
 

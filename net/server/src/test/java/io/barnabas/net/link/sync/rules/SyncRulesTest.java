@@ -51,7 +51,7 @@ class SyncRulesTest {
     @Test
     void noMirroredAclLocksOutAnAdministrator() {
         Administrators admins = Administrators.of(
-                Set.of("User:root"), List.of(rule(CLUSTER, "User:ops", Operation.ALTER, true)), false);
+                Set.of("User:root"), List.of(rule(CLUSTER, "User:ops", Operation.ALTER, true)), _ -> true, false);
 
         assertThat(List.of("root", "ops", "anna"))
                 .filteredOn(admins::includeUser)
@@ -71,12 +71,12 @@ class SyncRulesTest {
     @Test
     void theFirstAclOnAnOpenClusterWouldCloseIt() {
         AccessRule monitoring = rule(CLUSTER, "User:anna", Operation.DESCRIBE, true);
-        Administrators everyone = Administrators.of(Set.of(), List.of(), true);
+        Administrators everyone = Administrators.of(Set.of(), List.of(), _ -> true, true);
 
         assertThat(everyone.areLockedOutBy(monitoring)).isTrue();
         assertThat(everyone.areLockedOutBy(rule(TOPIC, "User:anna", Operation.READ, true)))
                 .isFalse();
-        assertThat(Administrators.of(Set.of(), List.of(rule(CLUSTER, "User:ops", Operation.ALL, true)), true)
+        assertThat(Administrators.of(Set.of(), List.of(rule(CLUSTER, "User:ops", Operation.ALL, true)), _ -> true, true)
                         .areLockedOutBy(monitoring))
                 .isFalse();
     }

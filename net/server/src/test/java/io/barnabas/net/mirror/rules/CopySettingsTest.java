@@ -1,9 +1,9 @@
-package io.barnabas.cli.follow.rules;
+package io.barnabas.net.mirror.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.cli.follow.rules.CopySettings.Value;
 import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.mirror.rules.CopySettings.Value;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

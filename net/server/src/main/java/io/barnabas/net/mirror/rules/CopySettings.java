@@ -1,4 +1,4 @@
-package io.barnabas.cli.follow.rules;
+package io.barnabas.net.mirror.rules;
 
 import io.barnabas.net.compare.rules.Description;
 import java.util.HashMap;
@@ -110,9 +110,8 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
             if (count > replicas) {
                 return Optional.of("the copy's replication factor is " + replicas);
             }
-            if (!value.isOwn()
-                    && !present.isOwn()
-                    && count < Integer.parseInt(present.text().strip())) {
+            int inherited = Integer.parseInt(present.text().strip());
+            if (!value.isOwn() && !present.isOwn() && count < inherited && inherited <= replicas) {
                 return Optional.of("the default of this cluster is safer");
             }
         }

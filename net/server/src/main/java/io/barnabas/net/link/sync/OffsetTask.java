@@ -1,0 +1,248 @@
+package io.barnabas.net.link.sync;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.metadata.GroupRecords;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.compare.ClusterException;
+import io.barnabas.net.compare.rules.Item;
+import io.barnabas.net.config.GroupConfigs;
+import io.barnabas.net.link.report.LinkProblem;
+import io.barnabas.net.link.report.LinkProblem.Kind;
+import io.barnabas.net.link.sync.rules.ItemKind;
+import io.barnabas.net.link.sync.rules.OffsetPlan;
+import io.barnabas.net.link.sync.rules.OffsetPlan.Position;
+import io.barnabas.net.link.sync.rules.OffsetPlan.Sides;
+import io.barnabas.net.mirror.SourceGroups;
+import io.barnabas.net.mirror.rules.Origin;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ListGroupsResult;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.protocol.Errors;
+
+/** One round of mirroring the offsets of consumer groups and Streams groups, and the start offsets of share groups. */
+final class OffsetTask {
+
+    private final Standby standby;
+    private final Round round;
+    private final Link link;
+    private final Map<String, TopicInfo> mirrors;
+    private final Set<Item> owned = new HashSet<>();
+
+    /** The groups that the link is to own after this round. */
+    private final Set<Item> owning = new HashSet<>();
+
+    OffsetTask(Standby standby, Round round) {
+        this.standby = standby;
+        this.round = round;
+        this.link = standby.link();
+        this.mirrors = standby.mirrors();
+        ItemKind.GROUP_OFFSETS.names(link.items()).forEach(id -> owned.add(Item.group(id, false)));
+        ItemKind.SHARE_OFFSETS.names(link.items()).forEach(id -> owned.add(Item.group(id, true)));
+        owning.addAll(owned);
+    }
+
+    void run() {
+        long expiringBeforeMs = System.currentTimeMillis()
+                - TimeUnit.MINUTES.toMillis(GroupConfigs.OFFSETS_RETENTION_MINUTES.in(
+                                standby.broker().nodeSettings().inForce()))
+                        / 2;
+        Map<Item, Sides> groups = new HashMap<>();
+        read().forEach((group, positions) -> groups.put(group, sides(group, positions, expiringBeforeMs)));
+        groups.forEach((group, sides) -> {
+            if (sides.source().isEmpty() && sides.here().isEmpty()) {
+                owning.remove(group);
+            }
+        });
+        leaveOutOtherTopics(groups);
+        OffsetRequests requests = new OffsetRequests(standby, mirrors);
+        Map<TopicPartition, Long> ends = requests.ends(groups.values().stream()
+                .flatMap(sides -> sides.outdated().stream())
+                .collect(Collectors.toSet()));
+        for (List<Item> batch : Standby.batches(groups.keySet())) {
+            Map<Item, CompletableFuture<Errors>> writes = new HashMap<>();
+            for (Item group : batch) {
+                Sides sides = requireNonNull(groups.get(group));
+                OffsetPlan plan = OffsetPlan.of(sides, ends);
+                plan.waiting().forEach(this::reportWaiting);
+                if (!plan.isEmpty()) {
+                    writes.put(group, requests.write(group, plan));
+                } else if (!sides.source().isEmpty() && plan.waiting().isEmpty()) {
+                    owning.add(group);
+                }
+            }
+            writes.forEach((group, write) -> written(group, Standby.await(write)));
+        }
+        standby.own(keys(owning, owned), keys(owned, owning));
+    }
+
+    /** Also asks for the link's groups that are not listed: a listing leaves out what this user may not see, without an error. */
+    private Map<Item, Map<TopicPartition, OffsetAndMetadata>> read() {
+        ListGroupsResult listing = round.source().admin().listGroups();
+        Set<Item> groups = new HashSet<>(SourceGroups.withPositions(round.get(listing.valid())));
+        if (!round.get(listing.errors()).isEmpty()) {
+            round.delays()
+                    .add(new LinkProblem(
+                            Kind.SOURCE_UNREACHABLE,
+                            "A broker of the source does not list its groups, so new groups may be missing here.",
+                            "Check the source's brokers."));
+        }
+        groups.addAll(owned);
+        return round.source().committed(groups, (group, failure) -> {
+            if (failure.isCausedBy(AuthorizationException.class)) {
+                round.problems()
+                        .add(
+                                Kind.AUTHORIZATION,
+                                "The link's user may not describe these groups, so their offsets are not mirrored",
+                                group.name(),
+                                "Allow it DESCRIBE on the groups at the source.");
+            } else if (Thread.currentThread().isInterrupted()) {
+                throw failure;
+            } else {
+                round.delays()
+                        .add(
+                                Kind.SOURCE_UNREACHABLE,
+                                "The source does not give the offsets of these groups",
+                                group.name(),
+                                "Check their coordinators at the source.");
+            }
+        });
+    }
+
+    private Sides sides(Item group, Map<TopicPartition, OffsetAndMetadata> committed, long expiringBeforeMs) {
+        Sides sides = new Sides(new HashMap<>(), new HashMap<>(), new HashSet<>(), owned.contains(group));
+        committed.forEach((id, position) -> {
+            // Leader epochs of the source mean nothing here.
+            if (mirror(id).isPresent()) {
+                sides.source()
+                        .put(id, new Position(position.offset(), Objects.requireNonNullElse(position.metadata(), "")));
+            }
+        });
+        GroupRecords store = standby.broker().quorum().groupRecords();
+        if (group.kind() == Item.Kind.SHARE_GROUP) {
+            store.progress(group.name()).forEach(progress -> {
+                TopicPartition id = new TopicPartition(progress.topic(), progress.partition());
+                mirror(id).ifPresent(_ -> sides.here().put(id, new Position(progress.startOffset(), "")));
+            });
+            return sides;
+        }
+        store.offsets(group.name()).forEach(offset -> {
+            TopicPartition id = new TopicPartition(offset.topic(), offset.partition());
+            if (mirror(id).filter(topic -> topic.id().equals(offset.topicId())).isPresent()) {
+                sides.here().put(id, new Position(offset.offset(), offset.metadata()));
+                if (offset.committedMs() < expiringBeforeMs) {
+                    sides.expiring().add(id);
+                }
+            }
+        });
+        return sides;
+    }
+
+    private Optional<TopicInfo> mirror(TopicPartition id) {
+        return Optional.ofNullable(mirrors.get(id.topic()))
+                .filter(topic -> topic.partition(id.partition()).isPresent());
+    }
+
+    /**
+     * Leaves out the topics that the source has deleted, hidden or created again. Their offsets there are missing or belong to
+     * other records. This is checked after the offsets were read, so that it holds for them.
+     */
+    private void leaveOutOtherTopics(Map<Item, Sides> groups) {
+        Set<String> changed = new HashSet<>();
+        groups.values().forEach(sides -> {
+            sides.outdated().forEach(id -> changed.add(id.topic()));
+            sides.removable().forEach(id -> changed.add(id.topic()));
+        });
+        Set<String> others = new HashSet<>();
+        round.source().admin().describeTopics(changed).topicNameValues().forEach((name, answer) -> {
+            try {
+                String clusterId = link.source().clusterId();
+                Origin now = Origin.of(clusterId, round.get(answer).topicId());
+                String follows = requireNonNull(mirrors.get(name)).configs().get(Link.FOLLOWS);
+                if (Origin.parse(clusterId, follows)
+                        .map(now::isAnotherTopicThan)
+                        .orElse(true)) {
+                    others.add(name);
+                }
+            } catch (ClusterException e) {
+                if (!e.isCausedBy(UnknownTopicOrPartitionException.class)
+                        && !e.isCausedBy(AuthorizationException.class)) {
+                    throw e;
+                }
+                others.add(name);
+            }
+        });
+        for (Sides sides : groups.values()) {
+            sides.source().keySet().removeIf(id -> others.contains(id.topic()));
+            sides.here().keySet().removeIf(id -> others.contains(id.topic()));
+        }
+    }
+
+    private void reportWaiting(TopicPartition id) {
+        round.delays()
+                .add(
+                        Kind.NO_LEADER,
+                        "Offsets of groups are not mirrored for these partitions, which have no leader here",
+                        id.topic() + ":" + id.partition(),
+                        "Run 'barnabas status'.");
+    }
+
+    private void written(Item group, Errors error) {
+        if (error == Errors.NONE) {
+            owning.add(group);
+        } else if (error == Errors.NON_EMPTY_GROUP) {
+            owning.remove(group);
+            round.problems()
+                    .add(
+                            Kind.NOT_MIRRORED,
+                            "These groups have members in this cluster, so their offsets are not mirrored",
+                            group.name(),
+                            "A group gets the source's offsets again when its members have left. If it has moved here"
+                                    + " for good, delete it at the source.");
+        } else if (error == Errors.GROUP_ID_NOT_FOUND) {
+            round.problems()
+                    .add(
+                            Kind.WRITE_FAILED,
+                            "These groups are share groups in only one of the clusters, so their offsets are not"
+                                    + " mirrored",
+                            group.name(),
+                            "Delete them here with 'barnabas group delete GROUP'.");
+        } else {
+            (error.exception() instanceof RetriableException || error == Errors.FENCED_LEADER_EPOCH
+                            ? round.delays()
+                            : round.problems())
+                    .add(
+                            Kind.WRITE_FAILED,
+                            "The offsets of these groups cannot be stored here (" + error.name() + ")",
+                            group.name(),
+                            "Run 'barnabas status'.");
+        }
+    }
+
+    /** Returns the keys of the groups that only the first set has. */
+    private static List<String> keys(Set<Item> groups, Set<Item> without) {
+        List<String> keys = new ArrayList<>();
+        for (Item group : groups) {
+            if (!without.contains(group)) {
+                ItemKind kind = group.kind() == Item.Kind.SHARE_GROUP ? ItemKind.SHARE_OFFSETS : ItemKind.GROUP_OFFSETS;
+                keys.add(kind.key(group.name()));
+            }
+        }
+        return keys;
+    }
+}
