@@ -127,7 +127,7 @@ public final class FollowCommand implements Runnable {
             CopiedTopics topics = new CopiedTopics(source, sourceId, destination);
             CopiedGroups groups = new CopiedGroups(source, here, out);
             destination.checkSelection(source, finish);
-            try (Following following = new Following(source, here, topics, groups, progress)) {
+            try (Following following = new Following(source, sourceId, here, topics, groups, progress)) {
                 if (finish) {
                     new Cutover(source, here, following, topics, groups, progress)
                             .run(Optional.ofNullable(compareLast), acceptDifferences, this::printJson);

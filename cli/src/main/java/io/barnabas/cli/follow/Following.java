@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
+import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.cli.shared.rules.Work;
@@ -18,7 +19,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import io.barnabas.net.mirror.Destination;
+import io.barnabas.net.mirror.Mirror;
+import io.barnabas.net.mirror.MirrorPartition;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -30,7 +36,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.PolicyViolationException;
 
-/** Looks at both clusters at intervals, and updates topics and groups, while {@link CopyLine}s copy the records. */
+/** Looks at both clusters at intervals, and updates topics and groups, while a {@link Mirror} copies the records. */
 final class Following implements AutoCloseable {
 
     private static final int PAUSE_MS = 1_000;
@@ -39,27 +45,49 @@ final class Following implements AutoCloseable {
 
     private static final int NAMED = 5;
 
+    /** A look waits this long for new partitions to be verified, so that it knows how far they are behind. */
+    private static final int VERIFICATION_MS = 15_000;
+
+    private static final int POLL_MS = 10;
+
+    /** The part of the heap that fetched batches may take. */
+    private static final int HEAP_SHARE = 4;
+
     private final ClusterReader source;
     private final ClusterReader here;
     private final CopiedTopics topics;
     private final CopiedGroups groups;
     private final Progress progress;
-    private final Map<TopicPartition, FollowedPartition> partitions = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, FollowedPartition> partitions = new HashMap<>();
     private final Map<String, Uuid> copyIds = new HashMap<>();
     private final Map<TopicPartition, Long> trimmed = new HashMap<>();
-    private final Map<Node, Thread> lines = new HashMap<>();
+    private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
+    private final RemoteCopies destinations;
+    private final Mirror mirror;
     /** Partitions without a leader in the other cluster, whose end offsets are unknown. */
     private List<String> leaderless = List.of();
 
     private String said = "";
     private boolean isCatchingUp;
 
-    Following(ClusterReader source, ClusterReader here, CopiedTopics topics, CopiedGroups groups, Progress progress) {
+    Following(ClusterReader source, String sourceId, ClusterReader here, CopiedTopics topics, CopiedGroups groups, Progress progress) {
         this.source = source;
         this.here = here;
         this.topics = topics;
         this.groups = groups;
         this.progress = progress;
+        this.destinations = new RemoteCopies(here, this::warnOf);
+        this.mirror = Mirror.start(
+                "follow",
+                new Mirror.Source(sourceId, List.of(source.cluster().bootstrap().split(",")), source.cluster()::connect),
+                () -> Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+    }
+
+    private void warnOf(TopicPartition id, Destination.Removed removed) {
+        if (removed.cause() == Destination.Removed.Cause.RETENTION && removed.from() > 0) {
+            warnings.add("warning: the other cluster has deleted offsets " + removed.from() + " to " + (removed.to() - 1)
+                    + " of " + PartitionRef.name(id) + " before they were copied");
+        }
     }
 
     /**
@@ -160,22 +188,12 @@ final class Following implements AutoCloseable {
     private void look(boolean thoroughly) {
         Map<String, Copy> copies = topics.follow(thoroughly);
         forgetReplaced(copies);
+        copyRecords();
         locate(copies.values());
-        List<FollowedPartition> unverified = partitions.values().stream()
-                .filter(partition -> !partition.isVerified()
-                        && !leaderless.contains(partition.toString())
-                        && (thoroughly || partition.mismatch().isEmpty()))
-                .toList();
-        new CopyVerifier(source, here)
-                .verify(
-                        unverified,
-                        topic -> requireNonNull(copies.get(topic)).hasPolicy(TopicConfig.CLEANUP_POLICY_COMPACT));
-        unverified.stream()
-                .filter(partition -> partition.isVerified()
-                        && partition.end() > 0
-                        && partition.end() < partition.place().start())
-                .forEach(partition -> say("warning: the other cluster has deleted offsets " + partition.end() + " to "
-                        + (partition.place().start() - 1) + " of " + partition + " before they were copied"));
+        awaitVerification();
+        for (String warning = warnings.poll(); warning != null; warning = warnings.poll()) {
+            say(warning);
+        }
         if (thoroughly) {
             Set<String> inDoubt = partitions.values().stream()
                     .filter(partition -> !partition.isVerified())
@@ -233,14 +251,41 @@ final class Following implements AutoCloseable {
                 source.cluster().offsets(source.admin(), leaders.keySet(), OffsetSpec.earliest());
         Map<TopicPartition, Long> ends =
                 source.cluster().offsets(source.admin(), leaders.keySet(), OffsetSpec.latest());
-        leaders.forEach((id, leader) -> {
+        destinations.seen(
+                copyLeaders,
+                copies.stream()
+                        .filter(copy -> copy.hasPolicy(TopicConfig.CLEANUP_POLICY_COMPACT))
+                        .map(copy -> copy.topic().name())
+                        .collect(Collectors.toSet()));
+        Map<String, Uuid> topicIds = originals.stream()
+                .collect(Collectors.toMap(
+                        TopicDescription::name, topic -> Objects.requireNonNullElse(topic.topicId(), Uuid.ZERO_UUID)));
+        for (TopicPartition id : leaders.keySet()) {
             FollowedPartition.Place place = new FollowedPartition.Place(
-                    leader, copyLeaders.get(id), requireNonNull(starts.get(id)), requireNonNull(ends.get(id)));
+                    copyLeaders.get(id), requireNonNull(starts.get(id)), requireNonNull(ends.get(id)));
+            Uuid topicId = requireNonNull(topicIds.get(id.topic()));
             partitions
-                    .computeIfAbsent(id, added -> new FollowedPartition(added, place))
+                    .computeIfAbsent(
+                            id, _ -> new FollowedPartition(new MirrorPartition(id, topicId, destinations.of(id)), place))
                     .seen(place);
-            lines.computeIfAbsent(leader, this::line);
-        });
+        }
+        copyRecords();
+    }
+
+    private void copyRecords() {
+        mirror.copy(partitions.values().stream().map(FollowedPartition::copy).toList());
+    }
+
+    private void awaitVerification() {
+        for (int waitedMs = 0; waitedMs < VERIFICATION_MS && isVerifying(); waitedMs += POLL_MS) {
+            Pause.ofMillis(POLL_MS);
+        }
+    }
+
+    private boolean isVerifying() {
+        return partitions.values().stream()
+                .anyMatch(partition ->
+                        !partition.isVerified() && partition.trouble().isEmpty());
     }
 
     private static Map<TopicPartition, Node> leaders(Collection<TopicDescription> topics) {
@@ -252,13 +297,6 @@ final class Following implements AutoCloseable {
                             leaders.put(new TopicPartition(topic.name(), partition.partition()), partition.leader()));
         }
         return leaders;
-    }
-
-    private Thread line(Node node) {
-        return Thread.ofPlatform()
-                .daemon()
-                .name("copy-" + node.id())
-                .start(new CopyLine(node, source.cluster(), here.cluster(), here.admin(), partitions::values));
     }
 
     /** Deletes the records of copies that the other cluster has deleted. */
@@ -350,6 +388,7 @@ final class Following implements AutoCloseable {
 
     @Override
     public void close() {
-        lines.values().forEach(Thread::interrupt);
+        mirror.close();
+        destinations.close();
     }
 }

@@ -168,8 +168,15 @@ public record BatchHeader(
      * @param lastOffset the last offset of the copy, with or without a record
      */
     public ByteBuffer copied(ByteBuffer batch, long lastOffset) {
-        ByteBuffer copy =
-                ByteBuffer.allocate(sizeInBytes).put(batch.duplicate()).flip();
+        ByteBuffer copy = ByteBuffer.allocate(sizeInBytes);
+        putCopied(batch, lastOffset, copy);
+        return copy.flip();
+    }
+
+    /** Puts the result of {@link #copied} at the position of a buffer, and moves the position past it. */
+    public void putCopied(ByteBuffer batch, long lastOffset, ByteBuffer into) {
+        ByteBuffer copy = into.slice(into.position(), sizeInBytes);
+        into.put(batch.duplicate());
         writePartitionLeaderEpoch(copy, 0, COPIED);
         copy.putShort(ATTRIBUTES_AT, (short) (attributes & ~TRANSACTIONAL_BIT));
         copy.putInt(LAST_OFFSET_DELTA_AT, Math.toIntExact(lastOffset - baseOffset));
@@ -177,7 +184,6 @@ public record BatchHeader(
         copy.putShort(PRODUCER_EPOCH_AT, (short) -1);
         copy.putInt(BASE_SEQUENCE_AT, -1);
         writeCrc(copy, 0, BatchRules.crcOf(copy, 0, sizeInBytes));
-        return copy;
     }
 
     /** Creates a batch without a record, for offsets that have none in another cluster's log. */

@@ -9,7 +9,15 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 
 /**
@@ -30,7 +38,7 @@ public record CopiedBatches(ByteBuffer batches, long endOffset) {
     private static final long MAX_GAP = MOST * (1L + Integer.MAX_VALUE);
 
     /** A batch that is taken over. */
-    private record Kept(BatchHeader header, int position) {}
+    private record Kept(BatchHeader header, ByteBuffer bytes) {}
 
     /**
      * Selects and converts fetched batches.
@@ -42,14 +50,20 @@ public record CopiedBatches(ByteBuffer batches, long endOffset) {
      * @throws IllegalArgumentException when the batches cannot be copied
      */
     public static CopiedBatches of(ByteBuffer fetched, Collection<AbortedTransaction> aborted, long from) {
+        // Wide gaps need batches of their own.
+        return of(fetched, aborted, from, MOST / 2);
+    }
+
+    /** Selects and converts fetched batches, for a receiver that takes {@code maxBatches} of them and the gaps between. */
+    public static CopiedBatches of(
+            ByteBuffer fetched, Collection<AbortedTransaction> aborted, long from, int maxBatches) {
         Deque<AbortedTransaction> begins = new ArrayDeque<>(aborted.stream()
                 .sorted(Comparator.comparingLong(AbortedTransaction::firstOffset))
                 .toList());
         Set<Long> aborting = new HashSet<>();
         List<Kept> kept = new ArrayList<>();
         long end = from;
-        // Wide gaps need batches of their own.
-        for (int at = fetched.position(); fetched.limit() - at >= BatchHeader.SIZE && kept.size() < MOST / 2; ) {
+        for (int at = fetched.position(); fetched.limit() - at >= BatchHeader.SIZE && kept.size() < maxBatches; ) {
             BatchHeader header = BatchHeader.parse(fetched, at);
             if (header.magic() != BatchHeader.MAGIC) {
                 throw new IllegalArgumentException("the records from offset " + header.baseOffset()
@@ -66,12 +80,19 @@ public record CopiedBatches(ByteBuffer batches, long endOffset) {
                 // An aborted transaction ends with the first marker after its records.
                 aborting.remove(header.producerId());
             } else if (!isAborted && header.nextOffset() > from) {
-                kept.add(new Kept(header, at));
+                ByteBuffer batch = fetched.slice(at, header.sizeInBytes());
+                if (header.baseOffset() >= from) {
+                    kept.add(new Kept(header, batch));
+                } else {
+                    // The copy ends within this batch, as after a deletion of records or a truncation.
+                    recordsBetween(batch, from, Long.MAX_VALUE)
+                            .ifPresent(rest -> kept.add(new Kept(BatchHeader.parse(rest, 0), rest)));
+                }
             }
             end = Math.max(end, header.nextOffset());
             at += header.sizeInBytes();
         }
-        return new CopiedBatches(write(fetched, kept, from, end), end);
+        return new CopiedBatches(write(kept, from, end), end);
     }
 
     /**
@@ -80,27 +101,61 @@ public record CopiedBatches(ByteBuffer batches, long endOffset) {
      * @throws IllegalArgumentException when they would be more than a leader takes
      */
     public static CopiedBatches gap(long from, long to) {
-        return new CopiedBatches(write(ByteBuffer.allocate(0), List.of(), from, to), to);
+        return new CopiedBatches(write(List.of(), from, to), to);
     }
 
-    private static ByteBuffer write(ByteBuffer fetched, List<Kept> kept, long from, long end) {
-        long first = kept.isEmpty() ? end : kept.getFirst().header().baseOffset();
-        if (first < from) {
-            throw new IllegalArgumentException(
-                    "the copy ends at offset " + from + ", within a batch that begins at " + first);
+    /** Returns a batch with those records of another that are in a range of offsets; empty when there are none. */
+    public static Optional<ByteBuffer> recordsBetween(ByteBuffer bytes, long from, long to) {
+        RecordBatch batch = MemoryRecords.readableRecords(bytes).firstBatch();
+        try (MemoryRecordsBuilder builder = MemoryRecords.builder(
+                        ByteBuffer.allocate(bytes.remaining()),
+                        BatchHeader.MAGIC,
+                        Compression.of(batch.compressionType()).build(),
+                        batch.timestampType(),
+                        Math.max(from, batch.baseOffset()),
+                        batch.maxTimestamp());
+                CloseableIterator<Record> records = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
+            while (records.hasNext()) {
+                Record record = records.next();
+                if (record.offset() >= to) {
+                    break;
+                }
+                if (record.offset() >= from) {
+                    builder.appendWithOffset(record.offset(), record);
+                }
+            }
+            return Optional.of(builder.build().buffer()).filter(ByteBuffer::hasRemaining);
         }
-        List<ByteBuffer> batches = new ArrayList<>(skipped(from, first));
+    }
+
+    /** Writes the batches into one buffer, so that their bytes are copied only once. */
+    private static ByteBuffer write(List<Kept> kept, long from, long end) {
+        List<ByteBuffer> before =
+                skipped(from, kept.isEmpty() ? end : kept.getFirst().header().baseOffset());
+        int size = before.size() * BatchHeader.SIZE;
         for (int i = 0; i < kept.size(); i++) {
-            BatchHeader header = kept.get(i).header();
-            long next = i + 1 < kept.size() ? kept.get(i + 1).header().baseOffset() : end;
-            long last = Math.min(next - 1, header.baseOffset() + Integer.MAX_VALUE);
-            batches.add(header.copied(fetched.slice(kept.get(i).position(), header.sizeInBytes()), last));
-            batches.addAll(skipped(last + 1, next));
+            size += kept.get(i).header().sizeInBytes()
+                    + skipped(lastOffset(kept, i, end) + 1, nextOffset(kept, i, end))
+                                    .size()
+                            * BatchHeader.SIZE;
         }
-        ByteBuffer all = ByteBuffer.allocate(
-                batches.stream().mapToInt(ByteBuffer::remaining).sum());
-        batches.forEach(all::put);
+        ByteBuffer all = ByteBuffer.allocate(size);
+        before.forEach(all::put);
+        for (int i = 0; i < kept.size(); i++) {
+            long last = lastOffset(kept, i, end);
+            kept.get(i).header().putCopied(kept.get(i).bytes(), last, all);
+            skipped(last + 1, nextOffset(kept, i, end)).forEach(all::put);
+        }
         return all.flip();
+    }
+
+    private static long nextOffset(List<Kept> kept, int index, long end) {
+        return index + 1 < kept.size() ? kept.get(index + 1).header().baseOffset() : end;
+    }
+
+    /** Returns the last offset of a batch that takes as many of the offsets behind it as it can. */
+    private static long lastOffset(List<Kept> kept, int index, long end) {
+        return Math.min(nextOffset(kept, index, end) - 1, kept.get(index).header().baseOffset() + Integer.MAX_VALUE);
     }
 
     private static List<ByteBuffer> skipped(long from, long to) {

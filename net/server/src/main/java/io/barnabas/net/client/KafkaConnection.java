@@ -2,7 +2,10 @@ package io.barnabas.net.client;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,7 @@ import org.apache.kafka.clients.NetworkClientUtils;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -32,10 +36,13 @@ import org.apache.kafka.common.utils.internals.LogContext;
  */
 public final class KafkaConnection implements Closeable {
 
+    private static final long POLL_MS = 100;
+
     private final Node node;
     private final int timeoutMs;
     private final Metrics metrics = new Metrics();
     private final NetworkClient client;
+    private final Deque<ClientResponse> responses = new ArrayDeque<>();
 
     /**
      * Connects to a node.
@@ -48,6 +55,9 @@ public final class KafkaConnection implements Closeable {
         this.timeoutMs = Math.toIntExact(timeout.toMillis());
         Map<String, Object> own = new HashMap<>(settings);
         own.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, node.host() + ":" + node.port());
+        // The system's buffers grow with the delay. Those of an Admin would allow 1 MB/s at a delay of 50 ms.
+        own.putIfAbsent(AdminClientConfig.RECEIVE_BUFFER_CONFIG, -1);
+        own.putIfAbsent(AdminClientConfig.SEND_BUFFER_CONFIG, -1);
         AdminClientConfig config = new AdminClientConfig(own);
         this.client = ClientUtils.createNetworkClient(
                 config,
@@ -83,6 +93,7 @@ public final class KafkaConnection implements Closeable {
      */
     public <A extends ApiMessage> A call(ApiKeys key, short version, ApiMessage request, Class<A> answer)
             throws IOException {
+        awaitTurn();
         ClientRequest sent = client.newClientRequest(
                 node.idString(), builder(key, version, request), Time.SYSTEM.milliseconds(), true);
         try {
@@ -91,6 +102,59 @@ public final class KafkaConnection implements Closeable {
         } catch (KafkaException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** Sends a request in the newest version that both sides know. It must be followed by {@link #receive}. */
+    public void send(AbstractRequest.Builder<?> request) throws IOException {
+        awaitTurn();
+        long nowMs = Time.SYSTEM.milliseconds();
+        client.send(client.newClientRequest(node.idString(), request, nowMs, true), nowMs);
+        poll(0);
+    }
+
+    /**
+     * Waits for the response to {@link #send}.
+     *
+     * @throws IOException as {@link #call} does, and when the thread is interrupted
+     */
+    public ClientResponse receive() throws IOException {
+        while (responses.isEmpty()) {
+            poll(POLL_MS);
+        }
+        ClientResponse response = responses.remove();
+        if (response.versionMismatch() != null) {
+            throw new IOException(response.versionMismatch().getMessage(), response.versionMismatch());
+        }
+        if (!response.hasResponse()) {
+            throw response.wasTimedOut() ? new IOException("no response within " + timeoutMs + " ms") : disconnected();
+        }
+        return response;
+    }
+
+    /** Whether the node has asked for a pause because of a quota (KIP-219), for which the next request waits. */
+    public boolean isThrottled() {
+        return client.throttleDelayMs(node, Time.SYSTEM.milliseconds()) > 0;
+    }
+
+    private void awaitTurn() throws IOException {
+        while (!client.isReady(node, Time.SYSTEM.milliseconds())) {
+            if (client.connectionFailed(node)) {
+                throw disconnected();
+            }
+            poll(Math.clamp(client.throttleDelayMs(node, Time.SYSTEM.milliseconds()), 1, POLL_MS));
+        }
+    }
+
+    private void poll(long waitMs) throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("interrupted");
+        }
+        responses.addAll(client.poll(waitMs, Time.SYSTEM.milliseconds()));
+    }
+
+    private IOException disconnected() {
+        AuthenticationException refused = client.authenticationException(node);
+        return refused == null ? new IOException("the connection was closed") : new IOException(refused.getMessage(), refused);
     }
 
     private static AbstractRequest.Builder<AbstractRequest> builder(ApiKeys key, short version, ApiMessage request) {

@@ -62,27 +62,9 @@ final class BatchCut {
     }
 
     private static ByteBuffer head(ByteBuffer bytes, long offset) {
-        RecordBatch batch = MemoryRecords.readableRecords(bytes).firstBatch();
-        ByteBuffer head;
-        try (MemoryRecordsBuilder builder = MemoryRecords.builder(
-                        ByteBuffer.allocate(bytes.remaining()),
-                        BatchHeader.MAGIC,
-                        Compression.of(batch.compressionType()).build(),
-                        batch.timestampType(),
-                        batch.baseOffset(),
-                        batch.maxTimestamp());
-                CloseableIterator<Record> records = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
-            while (records.hasNext()) {
-                Record record = records.next();
-                if (record.offset() >= offset) {
-                    break;
-                }
-                builder.appendWithOffset(record.offset(), record);
-            }
-            head = builder.build().buffer();
-        }
-        return head.hasRemaining()
-                ? BatchHeader.parse(head, 0).copied(head, offset - 1)
-                : BatchHeader.copiedGap(batch.baseOffset(), offset - 1);
+        long base = BatchHeader.parse(bytes, 0).baseOffset();
+        return CopiedBatches.recordsBetween(bytes, base, offset)
+                .map(head -> BatchHeader.parse(head, 0).copied(head, offset - 1))
+                .orElseGet(() -> BatchHeader.copiedGap(base, offset - 1));
     }
 }

@@ -1,4 +1,4 @@
-package io.barnabas.cli.follow.rules;
+package io.barnabas.net.mirror.rules;
 
 import java.util.Map;
 import java.util.Optional;
