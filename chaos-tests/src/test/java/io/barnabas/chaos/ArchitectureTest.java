@@ -51,12 +51,13 @@ class ArchitectureTest {
                         | topic           | kafka storage config client (root)
                         | transaction     | kafka proto (root)
             links       | link            | link.control link.status kafka mirror link.message
-                        |                 | link.failover link.sync
+                        |                 | link.failover link.sync link.fetch
                         | link.failover   | link.control link.status topic kafka mirror compare link.source link.message
                         |                 | client text link.report (root)
                         | link.sync       | kafka mirror compare link.source storage config client link.report
                         |                 | security.access security.quota (root)
                         | link.control    | kafka mirror link.source link.message client text link.report (root)
+                        | link.fetch      | topic kafka mirror link.source config client link.report (root)
                         | link.status     | kafka config client text link.report
             connections | kafka           | config client telemetry security.access security.login security.quota text
                         |                 | proto frame tls (root) offsets link.report link.message

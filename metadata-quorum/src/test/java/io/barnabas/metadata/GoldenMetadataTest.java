@@ -33,6 +33,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -266,6 +267,9 @@ class GoldenMetadataTest {
                                         List.of(new MetadataCommand.AlterConfigs(
                                                 new ConfigResource.Group("g"), Map.of("a", "b"), List.of())))),
                         new LinkCommand.ReleaseMirrorTopics(LINK.ref(), List.of(ID)),
+                        new LinkCommand.RecordMirrorGap(
+                                LINK.ref(), ID, new MirrorGap(1, MirrorGap.Cause.RETENTION, 5, 9)),
+                        new LinkCommand.ClearMirrorGaps(LINK.ref()),
                         new LinkCommand.CheckpointLink(LINK.ref(), LINK.checkpoint()),
                         new LinkCommand.FailOverLink(LINK.ref(), Map.of(ID, List.of(600L, -1L)), 9),
                         new MetadataCommand.RaiseFeatureLevel(2))

@@ -12,19 +12,19 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.compare.ClusterReader;
 import io.barnabas.net.mirror.CopiedTopics;
 import io.barnabas.net.mirror.CopiedTopics.Copy;
+import io.barnabas.net.mirror.Destination;
+import io.barnabas.net.mirror.Mirror;
+import io.barnabas.net.mirror.MirrorPartition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import io.barnabas.net.mirror.Destination;
-import io.barnabas.net.mirror.Mirror;
-import io.barnabas.net.mirror.MirrorPartition;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -70,7 +70,13 @@ final class Following implements AutoCloseable {
     private String said = "";
     private boolean isCatchingUp;
 
-    Following(ClusterReader source, String sourceId, ClusterReader here, CopiedTopics topics, CopiedGroups groups, Progress progress) {
+    Following(
+            ClusterReader source,
+            String sourceId,
+            ClusterReader here,
+            CopiedTopics topics,
+            CopiedGroups groups,
+            Progress progress) {
         this.source = source;
         this.here = here;
         this.topics = topics;
@@ -79,14 +85,15 @@ final class Following implements AutoCloseable {
         this.destinations = new RemoteCopies(here, this::warnOf);
         this.mirror = Mirror.start(
                 "follow",
-                new Mirror.Source(sourceId, List.of(source.cluster().bootstrap().split(",")), source.cluster()::connect),
+                new Mirror.Source(
+                        sourceId, List.of(source.cluster().bootstrap().split(",")), source.cluster()::connect),
                 () -> Runtime.getRuntime().maxMemory() / HEAP_SHARE);
     }
 
     private void warnOf(TopicPartition id, Destination.Removed removed) {
         if (removed.cause() == Destination.Removed.Cause.RETENTION && removed.from() > 0) {
-            warnings.add("warning: the other cluster has deleted offsets " + removed.from() + " to " + (removed.to() - 1)
-                    + " of " + PartitionRef.name(id) + " before they were copied");
+            warnings.add("warning: the other cluster has deleted offsets " + removed.from() + " to "
+                    + (removed.to() - 1) + " of " + PartitionRef.name(id) + " before they were copied");
         }
     }
 
@@ -266,7 +273,8 @@ final class Following implements AutoCloseable {
             Uuid topicId = requireNonNull(topicIds.get(id.topic()));
             partitions
                     .computeIfAbsent(
-                            id, _ -> new FollowedPartition(new MirrorPartition(id, topicId, destinations.of(id)), place))
+                            id,
+                            _ -> new FollowedPartition(new MirrorPartition(id, topicId, destinations.of(id)), place))
                     .seen(place);
         }
         copyRecords();

@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.codec.Tag;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
+import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import java.util.List;
 import java.util.Map;
@@ -142,6 +143,17 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
     @Tag(87)
     record ReleaseMirrorTopics(
             @Tag(1) Link.Ref link, @Tag(2) List<UUID> topicIds) implements OfLink {}
+
+    /** Stores that the source has removed records of a mirror partition before they were mirrored. */
+    @Tag(96)
+    record RecordMirrorGap(
+            @Tag(1) Link.Ref link,
+            @Tag(2) UUID topicId,
+            @Tag(3) MirrorGap gap) implements OfLink {}
+
+    /** Removes the stored gaps of all topics of a link. */
+    @Tag(97)
+    record ClearMirrorGaps(@Tag(1) Link.Ref link) implements OfLink {}
 
     /** Stores the progress of a link. One that was made from an older image than the stored one is ignored. */
     @Tag(88)

@@ -53,6 +53,8 @@ public final class LinkRules {
             case LinkCommand.UpdateMirrorTopic update -> MirrorTopicRules.update(image, link, update, index);
             case LinkCommand.MirrorItems items -> MirrorItemRules.apply(image, link, items, index);
             case LinkCommand.ReleaseMirrorTopics release -> MirrorTopicRules.release(image, link, release.topicIds());
+            case LinkCommand.RecordMirrorGap gap -> MirrorTopicRules.recordGap(image, link, gap);
+            case LinkCommand.ClearMirrorGaps _ -> MirrorTopicRules.clearGaps(image, link);
             case LinkCommand.CheckpointLink stored -> checkpoint(image, link, stored.checkpoint());
             case LinkCommand.TruncatePartitions truncate -> TruncationRules.truncate(image, link, truncate, index);
             case LinkCommand.ReplaceMirrorTopic replace -> TruncationRules.replace(image, link, replace, index);

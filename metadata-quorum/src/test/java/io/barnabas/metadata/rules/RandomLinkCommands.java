@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import java.util.Collection;
 import java.util.List;
@@ -38,7 +39,20 @@ final class RandomLinkCommands {
             case 6 ->
                 new LinkCommand.UpdateMirrorTopic(
                         link, topic, random.nextInt(6), Map.of(key(), "other"), List.of(key()));
-            case 7 -> new LinkCommand.ReleaseMirrorTopics(link, List.of(topic));
+            case 7 ->
+                switch (random.nextInt(3)) {
+                    case 0 ->
+                        new LinkCommand.RecordMirrorGap(
+                                link,
+                                topic,
+                                new MirrorGap(
+                                        random.nextInt(3),
+                                        MirrorGap.Cause.values()[random.nextInt(2)],
+                                        random.nextInt(50),
+                                        random.nextInt(100)));
+                    case 1 -> new LinkCommand.ClearMirrorGaps(link);
+                    default -> new LinkCommand.ReleaseMirrorTopics(link, List.of(topic));
+                };
             case 8 ->
                 new LinkCommand.CheckpointLink(
                         link, LinkCheckpoint.of(random.nextInt(100), Map.of(topic, 5L, id(), 9L), Map.of("users", 7L)));

@@ -7,6 +7,7 @@ import io.barnabas.log.ProducerContext;
 import io.barnabas.log.RecordValidator;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.log.rules.TransactionMarker;
 import java.nio.ByteBuffer;
@@ -28,7 +29,11 @@ final class ReplicaAppends {
 
     CompletableFuture<AppendOutcome> append(
             ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable release) {
-        CompletableFuture<AppendOutcome> appended = intake.take(batch, replica.config(), validator, valid -> {
+        Optional<ProducerContext.Mirrored> mirrored = producer.mirrored();
+        LogConfig config = mirrored.isEmpty()
+                ? replica.config()
+                : replica.config().withMaxMessageBytes(mirrored.get().maxBatchBytes());
+        CompletableFuture<AppendOutcome> appended = intake.take(batch, config, validator, valid -> {
             PendingAppend pending = new PendingAppend(
                     valid,
                     new PendingAppend.Origin.Client(producer),

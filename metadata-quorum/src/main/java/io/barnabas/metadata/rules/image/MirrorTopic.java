@@ -11,16 +11,24 @@ import java.util.OptionalLong;
  * @param index the Raft index at which the link got the topic, or last added partitions to it
  * @param forkOffsets by partition number, the offsets below which both clusters have the same records; {@link #UNKNOWN_FORK}
  *     for a partition that did not report its end. Only links that are failed over or reversed have them.
+ * @param gaps the records that the source removed before they were mirrored
  */
 public record MirrorTopic(
         @Tag(1) String sourceTopicId,
         @Tag(2) long index,
-        @Tag(value = 3, form = Tag.Form.ZIGZAG) List<Long> forkOffsets) {
+        @Tag(value = 3, form = Tag.Form.ZIGZAG) List<Long> forkOffsets,
+        @Tag(4) List<MirrorGap> gaps) {
 
     public static final long UNKNOWN_FORK = -1;
 
     public MirrorTopic {
         forkOffsets = List.copyOf(forkOffsets);
+        gaps = List.copyOf(gaps);
+    }
+
+    /** Creates the state of a topic without gaps. */
+    public MirrorTopic(String sourceTopicId, long index, List<Long> forkOffsets) {
+        this(sourceTopicId, index, forkOffsets, List.of());
     }
 
     /** The fork offset of a partition; empty if it is unknown, or the partition was not mirrored. */
@@ -31,6 +39,10 @@ public record MirrorTopic(
     }
 
     public MirrorTopic withForkOffsets(List<Long> next) {
-        return new MirrorTopic(sourceTopicId, index, next);
+        return new MirrorTopic(sourceTopicId, index, next, gaps);
+    }
+
+    public MirrorTopic withGaps(List<MirrorGap> next) {
+        return new MirrorTopic(sourceTopicId, index, forkOffsets, next);
     }
 }

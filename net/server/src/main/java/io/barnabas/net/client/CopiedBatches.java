@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.CloseableIterator;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 
 /**
  * The batches that a copy takes over of another cluster's log: records with the offsets that they have there, and of
@@ -155,7 +155,8 @@ public record CopiedBatches(ByteBuffer batches, long endOffset) {
 
     /** Returns the last offset of a batch that takes as many of the offsets behind it as it can. */
     private static long lastOffset(List<Kept> kept, int index, long end) {
-        return Math.min(nextOffset(kept, index, end) - 1, kept.get(index).header().baseOffset() + Integer.MAX_VALUE);
+        return Math.min(
+                nextOffset(kept, index, end) - 1, kept.get(index).header().baseOffset() + Integer.MAX_VALUE);
     }
 
     private static List<ByteBuffer> skipped(long from, long to) {

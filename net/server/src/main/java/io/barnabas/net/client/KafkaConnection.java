@@ -154,7 +154,9 @@ public final class KafkaConnection implements Closeable {
 
     private IOException disconnected() {
         AuthenticationException refused = client.authenticationException(node);
-        return refused == null ? new IOException("the connection was closed") : new IOException(refused.getMessage(), refused);
+        return refused == null
+                ? new IOException("the connection was closed")
+                : new IOException(refused.getMessage(), refused);
     }
 
     private static AbstractRequest.Builder<AbstractRequest> builder(ApiKeys key, short version, ApiMessage request) {

@@ -2,11 +2,11 @@ package io.barnabas.net.link;
 
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.failover.Failovers;
+import io.barnabas.net.link.fetch.LinkFetchers;
 import io.barnabas.net.link.status.LinkCheckpoints;
 import io.barnabas.net.link.sync.Synchronizer;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +25,8 @@ final class LinkParts implements AutoCloseable {
         LOG.info("node {} starts its work for links", broker.nodeId());
         keep(LinkCheckpoints.start(broker));
         synchronizer = keep(new Synchronizer(broker));
-        failovers = new Failovers(broker, _ -> CompletableFuture.completedFuture(null));
+        LinkFetchers fetchers = keep(new LinkFetchers(broker));
+        failovers = new Failovers(broker, fetchers::stopped);
     }
 
     Synchronizer synchronizer() {

@@ -259,7 +259,8 @@ final class CopyAttempt {
         return true;
     }
 
-    private void compare(RecordHashes original, ByteBuffer records, List<AbortedTransaction> aborted, Exchange exchange) {
+    private void compare(
+            RecordHashes original, ByteBuffer records, List<AbortedTransaction> aborted, Exchange exchange) {
         long before = original.next();
         original.add(records, aborted);
         if (!original.isComplete()) {

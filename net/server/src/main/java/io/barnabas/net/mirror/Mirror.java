@@ -118,8 +118,7 @@ public final class Mirror implements AutoCloseable {
         MetadataResponse response = null;
         MirrorProblem failure = null;
         if (!wanted.isEmpty()) {
-            switch (metadata.ask(
-                    wanted.stream().map(one -> one.id().topic()).collect(Collectors.toSet()), isInDoubt)) {
+            switch (metadata.ask(wanted.stream().map(one -> one.id().topic()).collect(Collectors.toSet()), isInDoubt)) {
                 case SourceMetadata.Answer.Found found -> response = found.response();
                 case SourceMetadata.Answer.Failed failed -> failure = failed.problem();
             }
@@ -153,9 +152,11 @@ public final class Mirror implements AutoCloseable {
             MirrorPartition partition,
             MetadataResponse response,
             Map<String, Map<Integer, MetadataResponsePartition>> byTopic) {
-        MetadataResponseTopic topic = response.data().topics().find(partition.id().topic());
+        MetadataResponseTopic topic =
+                response.data().topics().find(partition.id().topic());
         if (topic == null || topic.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) {
-            return partition.notLocated(new MirrorProblem(Kind.TOPIC_DELETED, "the other cluster has deleted the topic"));
+            return partition.notLocated(
+                    new MirrorProblem(Kind.TOPIC_DELETED, "the other cluster has deleted the topic"));
         }
         if (topic.errorCode() != Errors.NONE.code()) {
             return partition.notLocated(MirrorProblem.of(Errors.forCode(topic.errorCode())));
@@ -179,7 +180,11 @@ public final class Mirror implements AutoCloseable {
         SourceFetcher fetcher = fetchers.computeIfAbsent(
                 leader,
                 _ -> new SourceFetcher(
-                        name, leader, source, () -> memory.getAsLong() / Math.max(1, fetchers.size()), wakeUps::release));
+                        name,
+                        leader,
+                        source,
+                        () -> memory.getAsLong() / Math.max(1, fetchers.size()),
+                        wakeUps::release));
         // Kafka before 2.4 may show old epochs during a reassignment.
         int epoch = response.hasReliableLeaderEpochs() ? found.leaderEpoch() : -1;
         return partition.located(new MirrorPartition.Route(fetcher, epoch, topic.topicId()));

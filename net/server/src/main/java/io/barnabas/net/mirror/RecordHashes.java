@@ -40,7 +40,8 @@ public final class RecordHashes {
             return;
         }
         CopiedBatches committed = CopiedBatches.of(batches.bytes(), aborted, batches.baseOffset());
-        for (RecordBatch batch : MemoryRecords.readableRecords(committed.batches()).batches()) {
+        for (RecordBatch batch :
+                MemoryRecords.readableRecords(committed.batches()).batches()) {
             if (batch.baseOffset() >= to) {
                 break;
             }

@@ -1,6 +1,7 @@
 package io.barnabas.net.topic;
 
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.PartitionReplica;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.storage.StorageLayout;
@@ -19,6 +20,11 @@ public sealed interface PartitionReader permits ReplicaReader, LeaderReader {
                 .filter(replica -> !StorageLayout.dependsOnStore(broker.quorum().image(), topic))
                 .<PartitionReader>map(ReplicaReader::new)
                 .orElseGet(() -> new LeaderReader(broker, topic, partition, Duration.ofSeconds(10)));
+    }
+
+    /** Returns a reader of a replica on this node, which fails instead of waiting for a download. */
+    static PartitionReader of(PartitionReplica replica) {
+        return new ReplicaReader(replica);
     }
 
     int partition();

@@ -23,6 +23,8 @@ public record LinkProblem(Kind kind, String text, String advice) {
         TOPIC_DELETED,
         TOPIC_CONFLICT,
         OPEN_TRANSACTION,
+        /** A quota of the source keeps the link from catching up. */
+        THROTTLED,
         WRITE_FAILED,
         /** A mirror partition has no leader, or its leader does not answer. */
         NO_LEADER,

@@ -137,6 +137,9 @@ public final class LinkStatusRule {
     }
 
     private LinkStatus.Topic topic(LinkLayout.Topic topic) {
+        link.mirror(topic.id())
+                .map(mirror -> GapProblems.of(link.name(), topic.name(), mirror.gaps()))
+                .ifPresent(gaps -> gaps.forEach(gap -> problems.put(gap, new ArrayList<>())));
         List<LinkStatus.Partition> partitions = IntStream.range(0, topic.partitions())
                 .mapToObj(number -> partition(topic, number))
                 .toList();
