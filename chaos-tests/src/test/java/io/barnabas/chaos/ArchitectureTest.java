@@ -48,10 +48,11 @@ class ArchitectureTest {
                         | schema          | topic kafka config security.access (root) schema.cache schema.rules
                         |                 | schema.format
                         | share           | topic kafka config
-                        | topic           | kafka storage config client (root)
                         | transaction     | kafka proto (root)
             links       | link            | link.control link.status kafka mirror link.message
-                        |                 | link.failover link.sync link.fetch
+                        |                 | link.failover link.sync link.fetch link.reverse security.login
+                        | link.reverse    | link.control link.status topic kafka mirror link.source link.message config
+                        |                 | client text link.report (root)
                         | link.failover   | link.control link.status topic kafka mirror compare link.source link.message
                         |                 | client text link.report (root)
                         | link.sync       | kafka mirror compare link.source storage config client link.report
@@ -59,6 +60,7 @@ class ArchitectureTest {
                         | link.control    | kafka mirror link.source link.message client text link.report (root)
                         | link.fetch      | topic kafka mirror link.source config client link.report (root)
                         | link.status     | kafka config client text link.report
+            topics      | topic           | kafka storage config client (root)
             connections | kafka           | config client telemetry security.access security.login security.quota text
                         |                 | proto frame tls (root) offsets link.report link.message
             copies      | mirror          | compare config client text (root)

@@ -121,6 +121,7 @@ final class CommandTable {
             DESTROYS | quorum remove-voter    | 1                                        | !vote
             DESTROYS | link update            | missing --all                            | !no link 'missing'
             DESTROYS | link failover          | missing                                  | !no link 'missing'
+            DESTROYS | link reverse           | missing                                  | !no link 'missing'
             DESTROYS | link delete            | missing                                  | !no link 'missing'
             DESTROYS | upgrade finish         |                                          | level
             DESTROYS | quorum recover         | --config CONFIG                          | !needs no recovery

@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
             LinkListCommand.class,
             LinkStatusCommand.class,
             LinkFailoverCommand.class,
+            LinkReverseCommand.class,
             LinkUpdateCommand.class,
             LinkPauseCommand.class,
             LinkResumeCommand.class,

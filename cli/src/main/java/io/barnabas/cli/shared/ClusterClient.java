@@ -154,7 +154,8 @@ public final class ClusterClient implements ClusterAccess {
         return loginFile().map(ClusterClient::readLogin).orElse(Map.of());
     }
 
-    private Optional<Path> loginFile() {
+    /** Returns the file with the login: the one that was given, or the one that is known for the address. */
+    public Optional<Path> loginFile() {
         return Optional.ofNullable(clientConfig).or(() -> KnownClusters.find(bootstrap()));
     }
 

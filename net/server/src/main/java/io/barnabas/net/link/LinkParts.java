@@ -3,6 +3,7 @@ package io.barnabas.net.link;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.failover.Failovers;
 import io.barnabas.net.link.fetch.LinkFetchers;
+import io.barnabas.net.link.reverse.Reverser;
 import io.barnabas.net.link.status.LinkCheckpoints;
 import io.barnabas.net.link.sync.Synchronizer;
 import java.util.ArrayDeque;
@@ -16,6 +17,7 @@ final class LinkParts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LinkParts.class);
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final Reverser reverser;
 
     private final Synchronizer synchronizer;
     private final Failovers failovers;
@@ -23,6 +25,7 @@ final class LinkParts implements AutoCloseable {
     /** Starts all parts. */
     LinkParts(Broker broker) {
         LOG.info("node {} starts its work for links", broker.nodeId());
+        reverser = keep(new Reverser(broker));
         keep(LinkCheckpoints.start(broker));
         synchronizer = keep(new Synchronizer(broker));
         LinkFetchers fetchers = keep(new LinkFetchers(broker));
@@ -35,6 +38,10 @@ final class LinkParts implements AutoCloseable {
 
     Failovers failovers() {
         return failovers;
+    }
+
+    Reverser reverser() {
+        return reverser;
     }
 
     /** Has a part closed at the end, before those that were started earlier. */

@@ -13,6 +13,8 @@ import io.barnabas.net.link.failover.rules.FailoverOrder;
 import io.barnabas.net.link.message.LinkException;
 import io.barnabas.net.link.message.LinkRequest;
 import io.barnabas.net.link.message.LinkSpec;
+import io.barnabas.net.link.message.ReverseMessages;
+import io.barnabas.net.link.reverse.ReverseRequests;
 import io.barnabas.net.link.status.LinkSurvey;
 import io.barnabas.net.link.status.rules.LinkStatus;
 import java.util.List;
@@ -91,6 +93,11 @@ public final class LinkService implements AutoCloseable {
             case RESUME -> control.setPaused(name, false);
             case FAIL_OVER -> failovers(name).failOver(name, request.body(FailoverOrder.class));
             case MIRROR_LEADERS -> parts().failovers().ledPartitions(name, request.body(MirrorLeaders.Question.class));
+            case REVERSE -> new ReverseRequests(broker).begin(name, request.body(ReverseMessages.Order.class));
+            case REVERSE_PROGRESS -> new ReverseRequests(broker).progress(name, parts().reverser());
+            case TRUNCATION_POINT ->
+                new ReverseRequests(broker).point(request.body(ReverseMessages.PointQuestion.class));
+            case FORGET_FORK_OFFSETS -> new ReverseRequests(broker).forgetForkOffsets(request.body(UUID.class));
             case DELETE -> control.delete(request.body(UUID.class));
             case PROBE -> SourceCheck.probe(name, request.body(LinkSpec.class));
         };

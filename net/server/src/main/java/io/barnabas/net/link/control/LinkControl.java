@@ -94,7 +94,8 @@ public final class LinkControl {
                 .orElse(image));
     }
 
-    private static void requireValid(MetadataImage image, LinkSpec spec) {
+    /** Checks the selection and the replication factor. */
+    public static void requireValid(MetadataImage image, LinkSpec spec) {
         SelectionCheck.selection(requireNonNullElse(spec.topics(), List.of()));
         int nodes = NodeOverrides.stayingNodes(image).size();
         Integer factor = spec.replicationFactor();
@@ -139,7 +140,7 @@ public final class LinkControl {
     }
 
     /** Returns the image that a command would make, without proposing it. */
-    private static MetadataImage rehearse(MetadataImage image, LinkCommand command) {
+    public static MetadataImage rehearse(MetadataImage image, LinkCommand command) {
         return switch (MetadataRules.apply(image, command, image.index() + 1)) {
             case Outcome.Changed changed -> changed.image();
             case Outcome.Refused refused -> throw LinkException.refused(refused.message());

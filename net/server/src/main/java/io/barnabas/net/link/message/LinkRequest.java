@@ -32,6 +32,14 @@ public record LinkRequest(Action action, String name, JsonNode body) {
         FAIL_OVER(true, false),
         /** {@code MirrorLeaders.Question}; {@code MirrorLeaders.Answer}. The node that fails over asks the others. */
         MIRROR_LEADERS(false, true),
+        /** {@link ReverseMessages.Order}; {@link ReverseMessages.Plan}. For the old cluster. */
+        REVERSE(true, false),
+        /** No body; {@link ReverseMessages.Progress}. For the old cluster. */
+        REVERSE_PROGRESS(false, false),
+        /** {@link ReverseMessages.PointQuestion}; {@link ReverseMessages.Point}. One node asks a partition's leader. */
+        TRUNCATION_POINT(true, true),
+        /** The link's id; {@link LinkView.All}. For the new primary, after a reverse. */
+        FORGET_FORK_OFFSETS(true, false),
         /** The link's id; {@link LinkView.All} with the remaining links. */
         DELETE(true, false),
         /** {@link LinkSpec}; {@link SourceProbe}. One node asks another whether it reaches the source. */

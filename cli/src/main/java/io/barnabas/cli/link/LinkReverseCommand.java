@@ -1,0 +1,288 @@
+package io.barnabas.cli.link;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Confirmation;
+import io.barnabas.cli.shared.Durations;
+import io.barnabas.cli.shared.Output;
+import io.barnabas.cli.shared.Pause;
+import io.barnabas.net.client.ReportJson;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkRequest.Action;
+import io.barnabas.net.link.message.LinkSpec;
+import io.barnabas.net.link.message.LinkView;
+import io.barnabas.net.link.message.ReverseMessages.Lost;
+import io.barnabas.net.link.message.ReverseMessages.Order;
+import io.barnabas.net.link.message.ReverseMessages.Plan;
+import io.barnabas.net.link.message.ReverseMessages.PlannedTopic;
+import io.barnabas.net.link.message.ReverseMessages.Progress;
+import io.barnabas.net.link.message.ReverseMessages.Stage;
+import io.barnabas.net.text.Words;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Has the old cluster follow the new primary. The old cluster's nodes do the work; this command starts and watches it. */
+@Command(
+        name = "reverse",
+        description = {
+            "Make the old cluster the standby of this one, after a failover.",
+            "Run it against the new primary. The old cluster closes its topics, saves the records that the new primary lacks"
+                    + " to lost.TOPIC, truncates them, and follows. It continues by itself if this command is interrupted;"
+                    + " run it again to wait for the end.",
+            "--from, --source-config and --topic define the old cluster's link, whose source is this cluster. By default"
+                    + " it has this command's login, and the topics of the link that has failed over."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas link reverse paris --dry-run",
+            "  barnabas link reverse paris --old-config paris-admin.properties --source-config lyon.properties"
+        })
+final class LinkReverseCommand implements Runnable {
+
+    private static final long POLL_MS = 150;
+    private static final Duration FIRST_REPORT = Duration.ofSeconds(3);
+
+    /**
+     * The JSON document.
+     *
+     * @param topics null when they were not counted, as in a real run without a question
+     */
+    record Document(String result, @Nullable List<PlannedTopic> topics, List<String> notes, List<Lost> lostTopics) {}
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private Output output;
+
+    @Mixin
+    private Confirmation confirmation;
+
+    @Parameters(paramLabel = "LINK", description = "The link that has failed over.")
+    private String name;
+
+    @Option(
+            names = "--old-cluster",
+            paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
+            description = "Nodes of the old cluster, as this command reaches them (default: the link's source).")
+    private @Nullable String oldCluster;
+
+    @Option(
+            names = "--old-config",
+            paramLabel = "FILE",
+            description =
+                    "How this command logs in to the old cluster, as a user who may alter it (default: the file that"
+                            + " was written when that cluster was made secure on this machine, if it was).")
+    private @Nullable Path oldConfig;
+
+    @Option(
+            names = "--from",
+            paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
+            description =
+                    "Nodes of this cluster, as the old cluster reaches them (default: the addresses that they give"
+                            + " this command).")
+    private @Nullable String from;
+
+    @Mixin
+    private DefinitionOptions definition;
+
+    @Option(
+            names = "--overwrite",
+            paramLabel = "TOPIC",
+            description = "A topic that was created on each cluster separately. The old cluster's records are saved and"
+                    + " replaced. May be given several times.")
+    private List<String> overwritten = new ArrayList<>();
+
+    @Option(
+            names = "--timeout",
+            defaultValue = "1h",
+            converter = Durations.Converter.class,
+            paramLabel = "DURATION",
+            description = "How long to wait for the old cluster (default: ${DEFAULT-VALUE}).")
+    private Duration timeout;
+
+    private @Nullable Plan rehearsed;
+
+    @Override
+    public void run() {
+        if (definition.isContradictory()) {
+            throw new ParameterException(spec.commandLine(), "give --all or --topic, not both");
+        }
+        try (Admin admin = cluster.admin()) {
+            LinkClient primary = new LinkClient(cluster, admin);
+            LinkView link = primary.ask(LinkRequest.of(Action.DESCRIBE, name), LinkView.class);
+            if (!link.state().equals(LinkView.FAILED_OVER)) {
+                throw new CommandFailedException(
+                        "link '" + name + "' is " + link.state() + ", so this cluster is a standby;"
+                                + " run this command against the new primary, after 'barnabas link failover'");
+            }
+            Order order = new Order(
+                    link, cluster.get(admin.describeCluster().clusterId()), linkSpec(link), overwritten, false);
+            ClusterClient old = old(link);
+            try (Admin oldAdmin = connect(old)) {
+                reverse(primary, new LinkClient(old, oldAdmin), order, "the old cluster at " + old.bootstrap());
+            }
+        }
+    }
+
+    private LinkSpec linkSpec(LinkView link) {
+        PrintWriter err = spec.commandLine().getErr();
+        LinkSpec given =
+                definition.spec(from != null ? from : cluster.atAllNodes().bootstrap(), false, err);
+        Map<String, String> settings = given.settings();
+        Optional<Path> ownLogin = cluster.loginFile();
+        if (settings == null && ownLogin.isPresent()) {
+            settings = SourceConfig.read(ownLogin.get(), err);
+            err.println("note: the old cluster's link stores the login of " + ownLogin.get()
+                    + "; --source-config gives it another");
+        }
+        return new LinkSpec(
+                given.id(),
+                given.addresses(),
+                settings,
+                requireNonNullElse(given.topics(), link.selection()),
+                given.replicationFactor(),
+                false);
+    }
+
+    private ClusterClient old(LinkView link) {
+        ClusterClient old =
+                new ClusterClient(oldCluster != null ? oldCluster : String.join(",", link.addresses()), oldConfig);
+        if (oldCluster == null && old.loginFile().isEmpty() && !link.security().equals("PLAINTEXT")) {
+            throw new CommandFailedException("the old cluster expects " + link.security() + "; give a login with"
+                    + " --old-config FILE, since the link's password never leaves the nodes");
+        }
+        return old;
+    }
+
+    private static Admin connect(ClusterClient old) {
+        try {
+            return old.admin();
+        } catch (CommandFailedException e) {
+            if (e.getCause() != null) {
+                throw e;
+            }
+            throw new CommandFailedException(
+                    "the old cluster does not answer at " + old.bootstrap() + "; start it, or give its address with"
+                            + " --old-cluster. If it is gone, make a new standby with 'barnabas link create'",
+                    e);
+        }
+    }
+
+    private void reverse(LinkClient primary, LinkClient old, Order order, String oldName) {
+        PrintWriter messages = output.messages();
+        if (!confirmation.proceed(() -> rehearse(old, order, oldName))) {
+            print("planned", Optional.ofNullable(rehearsed).map(Plan::notes).orElse(List.of()), List.of());
+            return;
+        }
+        Plan plan = old.ask(LinkRequest.of(Action.REVERSE, name, order), Plan.class);
+        messages.println((plan.hadBegun() ? "The reverse has begun earlier on " : "Closed the topics of ") + oldName);
+        if (rehearsed == null) {
+            plan.notes().forEach(messages::println);
+        }
+        messages.flush();
+        Progress end = await(old);
+        primary.ask(
+                LinkRequest.of(Action.FORGET_FORK_OFFSETS, name, order.link().id()), LinkView.All.class);
+        for (Lost lost : end.lostTopics()) {
+            messages.println(lost.lostTopic() + " on the old cluster has "
+                    + (lost.records() == null ? "the records" : Words.count(lost.records(), "record")) + " saved from "
+                    + lost.topic());
+        }
+        if (end.lostTopics().isEmpty()) {
+            messages.println("No records had to be saved");
+        }
+        end.problems().forEach(problem -> spec.commandLine().getErr().println("warning: " + problem));
+        messages.println("Reversed link " + name + ": " + oldName + " follows this cluster, and has verified "
+                + Words.count(end.partitions(), "partition"));
+        messages.println("The link is on the old cluster now: run 'barnabas link status " + name + "' there");
+        print("applied", plan.notes(), end.lostTopics());
+    }
+
+    private List<String> rehearse(LinkClient old, Order order, String oldName) {
+        Plan plan = old.ask(LinkRequest.of(Action.REVERSE, name, order.rehearsal()), Plan.class);
+        if (plan.hadBegun()) {
+            return confirmation.isDryRun() ? List.of("The reverse has begun earlier on " + oldName + ".") : List.of();
+        }
+        rehearsed = plan;
+        List<String> lines = new ArrayList<>();
+        lines.add("This closes " + Words.count(plan.topics().size(), "topic") + " of " + oldName
+                + " to producers, aborts their open transactions, and makes them follow this cluster.");
+        List<String> unchanged = new ArrayList<>();
+        for (PlannedTopic topic : plan.topics()) {
+            String atLeast = topic.uncounted() > 0 ? "at least " : "";
+            if (topic.truncated() == 0 && topic.uncounted() == 0) {
+                unchanged.add(topic.name());
+            } else {
+                lines.add(topic.name() + ": truncates " + atLeast + Words.count(topic.truncated(), "record")
+                        + ", after saving " + atLeast + topic.saved() + " of them to " + topic.lostTopic() + ".");
+            }
+        }
+        if (!unchanged.isEmpty()) {
+            lines.add("No records to save or truncate: " + Words.some(unchanged) + ".");
+        }
+        lines.addAll(plan.notes());
+        return lines;
+    }
+
+    private Progress await(LinkClient old) {
+        LinkRequest request = LinkRequest.of(Action.REVERSE_PROGRESS, name);
+        PrintWriter err = spec.commandLine().getErr();
+        long begunNs = System.nanoTime();
+        Duration reportAt = FIRST_REPORT;
+        while (true) {
+            Progress progress = old.ask(request, Progress.class);
+            Duration waited = Duration.ofNanos(System.nanoTime() - begunNs);
+            if (progress.stage() == Stage.FOLLOWING) {
+                return progress;
+            }
+            if (waited.compareTo(timeout) > 0) {
+                throw new CommandFailedException("timed out waiting for " + describe(progress)
+                        + ". The old cluster continues by itself; run this command again to wait for it");
+            }
+            if (waited.compareTo(reportAt) > 0) {
+                err.println("after " + waited.toSeconds() + " s still waiting for " + describe(progress));
+                err.flush();
+                reportAt = waited.plus(FIRST_REPORT).plus(waited.dividedBy(10));
+            }
+            Pause.ofMillis(POLL_MS);
+        }
+    }
+
+    private static String describe(Progress progress) {
+        String partitions = progress.done() + " of " + Words.count(progress.partitions(), "partition");
+        String work = progress.stage() == Stage.SAVING
+                ? "save and truncate (" + partitions + ", " + Words.size(progress.savedBytes()) + " saved)"
+                : "verify its records (" + partitions + ")";
+        return "the old cluster to " + work
+                + (progress.problems().isEmpty() ? "" : ": " + String.join(" ", progress.problems()));
+    }
+
+    private void print(String result, List<String> notes, List<Lost> lost) {
+        if (output.isJson()) {
+            Document document = new Document(result, rehearsed == null ? null : rehearsed.topics(), notes, lost);
+            Output.json(spec.commandLine().getOut(), ReportJson.fields(document));
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package io.barnabas.net.link.reverse;
+
+import io.barnabas.net.client.CopiedBatches;
+import io.barnabas.net.link.reverse.rules.Log;
+import io.barnabas.net.link.reverse.rules.LogRecord;
+import io.barnabas.net.link.reverse.rules.ReverseMachine;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.utils.internals.CloseableIterator;
+
+/**
+ * Reads the committed records of a partition of either cluster from its leader. It fetches by topic id, and so never reads a topic
+ * that was created again.
+ *
+ * @param cluster names the cluster in messages
+ */
+record FetchedLog(String cluster, TopicIdPartition partition, Leader leader) implements Log {
+
+    /** The first version in which topics have ids. */
+    private static final short FETCH_VERSION = 13;
+
+    private static final short OFFSETS_VERSION = 7;
+    private static final int FETCH_BYTES = 1 << 20;
+
+    /** The size of decompressed records at which a chunk ends. */
+    private static final long CHUNK_BYTES = 2 << 20;
+
+    private static final int WAIT_MS = 250;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** Sends requests to the leader of the partition. */
+    @FunctionalInterface
+    interface Leader {
+        ApiMessage ask(short version, ApiMessage request) throws IOException;
+    }
+
+    @Override
+    public Chunk read(long from) throws IOException {
+        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+        long offset = from;
+        // A response is empty while records are downloaded from the remote storage, or while a quota is exceeded.
+        for (int waitMs = 0; System.nanoTime() - deadlineNs < 0; waitMs = WAIT_MS) {
+            Optional<FetchResponseData.PartitionData> data = fetch(offset, waitMs);
+            if (data.isEmpty()) {
+                long start = offset(ListOffsetsRequest.EARLIEST_TIMESTAMP);
+                long end = offset(ListOffsetsRequest.LATEST_TIMESTAMP);
+                offset = Math.max(offset, start);
+                if (offset >= end) {
+                    return new Chunk(List.of(), offset, start, end);
+                }
+            } else {
+                Chunk chunk = chunk(data.get(), offset);
+                if (chunk.next() > offset || offset >= chunk.end()) {
+                    return chunk;
+                }
+            }
+        }
+        throw failure("no records arrive from offset " + offset + " on");
+    }
+
+    /** Returns the response; empty if the offset is out of range. */
+    private Optional<FetchResponseData.PartitionData> fetch(long offset, int waitMs) throws IOException {
+        var response = (FetchResponseData) leader.ask(
+                FETCH_VERSION,
+                new FetchRequestData()
+                        .setSessionEpoch(-1)
+                        .setMaxWaitMs(waitMs)
+                        .setMinBytes(1)
+                        .setMaxBytes(FETCH_BYTES)
+                        .setIsolationLevel(IsolationLevel.READ_COMMITTED.id())
+                        .setTopics(List.of(new FetchRequestData.FetchTopic()
+                                .setTopicId(partition.topicId())
+                                .setPartitions(List.of(new FetchRequestData.FetchPartition()
+                                        .setPartition(partition.partition())
+                                        .setFetchOffset(offset)
+                                        .setPartitionMaxBytes(FETCH_BYTES))))));
+        require(response.errorCode());
+        if (response.responses().isEmpty()) {
+            return Optional.empty();
+        }
+        var data = response.responses().getFirst().partitions().getFirst();
+        if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()
+                || data.errorCode() == Errors.OFFSET_NOT_AVAILABLE.code()) {
+            return Optional.empty();
+        }
+        require(data.errorCode());
+        return Optional.of(data);
+    }
+
+    private Chunk chunk(FetchResponseData.PartitionData data, long from) throws IOException {
+        List<LogRecord> records = new ArrayList<>();
+        long next = from;
+        if (data.records() instanceof MemoryRecords fetched && fetched.sizeInBytes() >= Long.BYTES) {
+            try {
+                ByteBuffer batches = fetched.buffer();
+                CopiedBatches committed = CopiedBatches.of(
+                        batches,
+                        Optional.ofNullable(data.abortedTransactions()).orElse(List.of()),
+                        batches.getLong(batches.position()));
+                next = Math.max(from, decode(committed, from, records));
+            } catch (KafkaException | IllegalArgumentException e) {
+                throw failure("the batches from offset " + from + " on are not valid: " + e.getMessage());
+            }
+        }
+        return new Chunk(records, next, data.logStartOffset(), data.lastStableOffset());
+    }
+
+    /** Adds records from an offset on, and returns the offset at which to continue. */
+    private static long decode(CopiedBatches committed, long from, List<LogRecord> records) {
+        long bytes = 0;
+        for (RecordBatch batch :
+                MemoryRecords.readableRecords(committed.batches()).batches()) {
+            try (CloseableIterator<Record> stream = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
+                while (stream.hasNext()) {
+                    Record record = stream.next();
+                    if (bytes >= CHUNK_BYTES) {
+                        return record.offset();
+                    }
+                    if (record.offset() >= from) {
+                        records.add(new LogRecord(
+                                record.offset(),
+                                record.timestamp(),
+                                record.key(),
+                                record.value(),
+                                List.of(record.headers())));
+                        bytes += records.getLast().bytes();
+                    }
+                }
+            }
+        }
+        return committed.endOffset();
+    }
+
+    private long offset(long timestamp) throws IOException {
+        var response = (ListOffsetsResponseData) leader.ask(
+                OFFSETS_VERSION,
+                new ListOffsetsRequestData()
+                        .setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
+                        .setIsolationLevel(IsolationLevel.READ_COMMITTED.id())
+                        .setTopics(List.of(new ListOffsetsRequestData.ListOffsetsTopic()
+                                .setName(partition.topic())
+                                .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition()
+                                        .setPartitionIndex(partition.partition())
+                                        .setTimestamp(timestamp))))));
+        var found = response.topics().getFirst().partitions().getFirst();
+        require(found.errorCode());
+        return found.offset();
+    }
+
+    private void require(short error) throws IOException {
+        if (error != Errors.NONE.code()) {
+            throw failure(Errors.forCode(error).message());
+        }
+    }
+
+    private IOException failure(String reason) {
+        return new IOException(
+                ReverseMachine.name(partition.topicPartition()) + " cannot be read on " + cluster + ": " + reason);
+    }
+}

@@ -1,0 +1,98 @@
+package io.barnabas.net.link.reverse;
+
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.metadata.rules.FencedPlacement;
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.config.DefaultReplicationFactor;
+import io.barnabas.net.config.LostTopic;
+import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.link.reverse.rules.Blocked;
+import io.barnabas.net.link.reverse.rules.LogRecord;
+import io.barnabas.net.topic.RecordWriter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+
+/** Creates lost topics, and appends to them. For any thread; its methods block. */
+final class LostWriter {
+
+    private final Broker broker;
+    private final ReentrantLock creating = new ReentrantLock();
+
+    LostWriter(Broker broker) {
+        this.broker = broker;
+    }
+
+    /** Appends records at their offsets, which must be consecutive, and returns when the leader has committed that range. */
+    void append(TopicInfo original, int partition, List<LogRecord> records) throws IOException {
+        TopicInfo lost = require(original);
+        MemoryRecords batch = batch(records, Compression.NONE);
+        if (batch.sizeInBytes() > LostTopic.maxBatchBytes(broker.nodeSettings().inForce())) {
+            // The original was compressed too.
+            batch = batch(records, Compression.zstd().build());
+        }
+        Waiting.of(
+                new RecordWriter(broker).write(Optional.empty(), lost, partition, batch),
+                "records cannot be saved to " + lost.name() + ":" + partition);
+    }
+
+    private static MemoryRecords batch(List<LogRecord> records, Compression compression) {
+        SimpleRecord[] all = records.stream()
+                .map(record -> new SimpleRecord(
+                        record.timestamp(),
+                        record.key(),
+                        record.value(),
+                        record.headers().toArray(Header[]::new)))
+                .toArray(SimpleRecord[]::new);
+        ByteBuffer bytes = MemoryRecords.withRecords(records.getFirst().offset(), compression, all)
+                .buffer();
+        return MemoryRecords.readableRecords(
+                BatchHeader.parse(bytes, 0).copied(bytes, records.getLast().offset()));
+    }
+
+    /** Returns the lost topic, with as many partitions as the original and with settings that keep every record. */
+    private TopicInfo require(TopicInfo original) throws IOException {
+        creating.lock();
+        try {
+            MetadataImage image = broker.quorum().image();
+            Map<String, String> settings =
+                    LostTopic.settings(original, broker.nodeSettings().inForce());
+            int partitions = original.partitions().size();
+            TopicInfo lost = LostTopic.find(image, original.name()).orElse(null);
+            if (lost == null) {
+                int replicas = Math.min(
+                        original.partitions().getFirst().wanted().size(), DefaultReplicationFactor.nodes(image));
+                String name = LostTopic.name(image, original.name());
+                propose(new MetadataCommand.CreateTopic(
+                        UUID.randomUUID(), name, partitions, replicas, List.of(), settings));
+            } else {
+                if (lost.partitions().size() < partitions) {
+                    propose(new MetadataCommand.CreatePartitions(lost.name(), partitions, List.of()));
+                }
+                if (!lost.configs().entrySet().containsAll(settings.entrySet())) {
+                    propose(new MetadataCommand.AlterConfigs(
+                            new ConfigResource.Topic(lost.name()), settings, List.of()));
+                }
+            }
+            return LostTopic.find(broker.quorum().image(), original.name())
+                    .orElseThrow(() -> new Blocked("the lost topic of " + original.name() + " was deleted"));
+        } finally {
+            creating.unlock();
+        }
+    }
+
+    private void propose(MetadataCommand command) throws IOException {
+        Waiting.propose(broker, FencedPlacement.complete(broker.quorum().image(), command));
+    }
+}
