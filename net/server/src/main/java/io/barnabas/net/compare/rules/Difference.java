@@ -18,10 +18,18 @@ public record Difference(
 
     /** Whether the result has a greater number than the source; false when one of them is no number. */
     public boolean isGreaterInResult() {
-        return isNumber(source)
-                && result.filter(Difference::isNumber)
-                        .filter(number -> Long.parseLong(number) > Long.parseLong(source))
-                        .isPresent();
+        return excess() > 0;
+    }
+
+    /** Whether the result has a smaller number than the source; false when one of them is no number. */
+    public boolean isSmallerInResult() {
+        return excess() < 0;
+    }
+
+    private long excess() {
+        return result.filter(number -> isNumber(number) && isNumber(source))
+                .map(number -> Long.parseLong(number) - Long.parseLong(source))
+                .orElse(0L);
     }
 
     private static boolean isNumber(String text) {
