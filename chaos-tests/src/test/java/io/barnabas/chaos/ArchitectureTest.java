@@ -37,7 +37,7 @@ class ArchitectureTest {
                         | node.settings   | kafka config security.access security.login text raft frame tls (root)
                         | node.rules      |
             handlers    | api             | health schema share kafka storage config client telemetry security.access
-                        |                 | security.login security.quota text frame (root) balance offsets link.status
+                        |                 | security.login security.quota text frame (root) balance offsets link.status mirror
                         | http            | metrics health schema share topic kafka config client manual telemetry
                         |                 | security.access security.login text proto tls (root) schema.rules
                         |                 | schema.format balance link.status link.message link.failover

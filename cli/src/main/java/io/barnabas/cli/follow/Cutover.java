@@ -1,7 +1,5 @@
 package io.barnabas.cli.follow;
 
-import static java.util.Objects.requireNonNull;
-
 import io.barnabas.cli.compare.ComparisonReport;
 import io.barnabas.cli.compare.ReadProgress;
 import io.barnabas.cli.shared.CommandFailedException;
@@ -63,13 +61,14 @@ final class Cutover {
      */
     void run(Optional<Long> last, boolean acceptDifferences, Consumer<Map<String, Object>> report) {
         List<FinalComparison.Partition> partitions = following.awaitEnd().stream()
-                .map(one -> new FinalComparison.Partition(one.id(), one.place().start(), one.place().end(), one.mismatch()))
+                .map(one -> new FinalComparison.Partition(
+                        one.id(), one.place().start(), one.place().end(), one.mismatch()))
                 .toList();
         following.close();
         Set<String> names = new HashSet<>(topics.copies().keySet());
         names.addAll(topics.abandoned().keySet());
-        FinalComparison both =
-                new FinalComparison(source, new ComparedCluster(here, groups), names, compared(topics.copies()), partitions, last);
+        FinalComparison both = new FinalComparison(
+                source, new ComparedCluster(here, groups), names, compared(topics.copies()), partitions, last);
         long records = compareRecords(both);
         int groupCount = copyGroups(both);
         both.addTopics(compared(topics.follow(true)), topics.abandoned());
@@ -107,7 +106,10 @@ final class Cutover {
         copies.forEach((name, copy) -> compared.put(
                 name,
                 new FinalComparison.Topic(
-                        copy.original().partitions().size(), topics.origin(copy.original()), copy.origin(), copy.settings())));
+                        copy.original().partitions().size(),
+                        topics.origin(copy.original()),
+                        copy.origin(),
+                        copy.settings())));
         return compared;
     }
 
@@ -134,7 +136,8 @@ final class Cutover {
         return all.size();
     }
 
-    private static void requireNoLateRecords(Collection<FinalComparison.Partition> compared, Map<TopicPartition, Long> ends) {
+    private static void requireNoLateRecords(
+            Collection<FinalComparison.Partition> compared, Map<TopicPartition, Long> ends) {
         List<String> late = compared.stream()
                 .filter(partition -> ends.getOrDefault(partition.id(), partition.end()) > partition.end())
                 .map(partition -> PartitionRef.name(partition.id()))

@@ -81,7 +81,7 @@ final class FailoverText {
 
     private static List<String> losses(FailoverReport report) {
         if (report.losses().isEmpty()) {
-            return List.of("Nothing is lost.");
+            return List.of(report.outcome() == Outcome.DRY_RUN ? "Nothing would be lost." : "Nothing is lost.");
         }
         List<String> lines = new ArrayList<>(List.of("What may be lost:"));
         report.losses().forEach(loss -> lines.add("  " + loss));

@@ -1,21 +1,29 @@
 package io.barnabas.cli.link;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
+import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.cli.shared.Progress;
 import io.barnabas.net.link.failover.rules.FailoverOrder;
 import io.barnabas.net.link.failover.rules.FailoverReport;
 import io.barnabas.net.link.failover.rules.FailoverReport.Outcome;
 import io.barnabas.net.link.message.LinkException;
 import io.barnabas.net.link.message.LinkRequest;
 import io.barnabas.net.link.message.LinkRequest.Action;
+import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -28,8 +36,17 @@ import picocli.CommandLine.Spec;
                     + " first. It can be repeated at any time."
         },
         mixinStandardHelpOptions = true,
-        footer = {"", "Examples:", "  barnabas link failover paris --dry-run", "  barnabas link failover paris"})
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas link failover paris --dry-run",
+            "  barnabas link failover paris",
+            "  barnabas link failover paris --drain --timeout 2m"
+        })
 final class LinkFailoverCommand implements Runnable {
+
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
+    private static final long DEFAULT_COMPARE_LAST = 1_000;
 
     @Spec
     private CommandSpec spec;
@@ -46,17 +63,68 @@ final class LinkFailoverCommand implements Runnable {
     @Parameters(paramLabel = "LINK", description = "The link's name.")
     private String name;
 
+    @Option(
+            names = "--drain",
+            description =
+                    "Switch without loss: close the source's topics to producers, or wait until they are quiet, copy"
+                            + " the rest, and compare both clusters. If that fails, the link and the source go on as before.")
+    private boolean drain;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            converter = Durations.Converter.class,
+            description = "With --drain: give up after this time (default: 5m).")
+    private @Nullable Duration timeout;
+
+    @Option(
+            names = "--compare-last",
+            paramLabel = "N",
+            description = "With --drain: compare the records in the last N offsets of each partition (default: "
+                    + DEFAULT_COMPARE_LAST + ").")
+    private @Nullable Long compareLast;
+
+    @Option(
+            names = "--compare-all",
+            description = "With --drain: compare all records. Producers are stopped meanwhile.")
+    private boolean compareAll;
+
     @Override
     public void run() {
+        validate();
         FailoverReport report;
         try (Admin admin = cluster.admin()) {
-            report = failOver(new LinkClient(cluster, admin));
+            LinkClient client = new LinkClient(cluster, admin);
+            report = drain ? drain(client) : failOver(client);
         }
         if (output.isJson()) {
             Output.json(spec.commandLine().getOut(), report);
         }
         FailoverText.print(report, output.messages());
         FailoverText.requireSuccess(report);
+    }
+
+    private void validate() {
+        require(
+                drain || (timeout == null && compareLast == null && !compareAll),
+                "--timeout, --compare-last and --compare-all need --drain");
+        require(compareLast == null || !compareAll, "give --compare-last or --compare-all, not both");
+        require(compareLast == null || compareLast > 0, "--compare-last must be at least 1");
+        require(timeout == null || timeout.isPositive(), "--timeout must be longer than 0");
+    }
+
+    private void require(boolean condition, String message) {
+        if (!condition) {
+            throw new ParameterException(spec.commandLine(), message);
+        }
+    }
+
+    private FailoverReport drain(LinkClient client) {
+        Long last = compareAll ? null : requireNonNullElse(compareLast, DEFAULT_COMPARE_LAST);
+        try (Progress progress = new Progress(spec.commandLine())) {
+            return new DrainWatch(client, name, progress)
+                    .run(requireNonNullElse(timeout, DEFAULT_TIMEOUT), last, confirmation.isDryRun());
+        }
     }
 
     private FailoverReport failOver(LinkClient client) {

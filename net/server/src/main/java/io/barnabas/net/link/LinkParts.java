@@ -29,7 +29,7 @@ final class LinkParts implements AutoCloseable {
         keep(LinkCheckpoints.start(broker));
         synchronizer = keep(new Synchronizer(broker));
         LinkFetchers fetchers = keep(new LinkFetchers(broker));
-        failovers = new Failovers(broker, fetchers::stopped);
+        failovers = keep(new Failovers(broker, fetchers::stopped, synchronizer::synchronizeNow));
     }
 
     Synchronizer synchronizer() {

@@ -9,6 +9,7 @@ import io.barnabas.net.link.control.LinkViews;
 import io.barnabas.net.link.control.SourceCheck;
 import io.barnabas.net.link.failover.Failovers;
 import io.barnabas.net.link.failover.MirrorLeaders;
+import io.barnabas.net.link.failover.rules.DrainOrder;
 import io.barnabas.net.link.failover.rules.FailoverOrder;
 import io.barnabas.net.link.message.LinkException;
 import io.barnabas.net.link.message.LinkRequest;
@@ -92,6 +93,7 @@ public final class LinkService implements AutoCloseable {
             case PAUSE -> control.setPaused(name, true);
             case RESUME -> control.setPaused(name, false);
             case FAIL_OVER -> failovers(name).failOver(name, request.body(FailoverOrder.class));
+            case DRAIN -> failovers(name).drain(name, request.body(DrainOrder.class));
             case MIRROR_LEADERS -> parts().failovers().ledPartitions(name, request.body(MirrorLeaders.Question.class));
             case REVERSE -> new ReverseRequests(broker).begin(name, request.body(ReverseMessages.Order.class));
             case REVERSE_PROGRESS -> new ReverseRequests(broker).progress(name, parts().reverser());

@@ -14,6 +14,7 @@ import io.barnabas.net.compare.rules.RecordTally;
 import io.barnabas.net.compare.rules.RecordTally.Range;
 import io.barnabas.net.mirror.rules.CopySettings;
 import io.barnabas.net.mirror.rules.Origin;
+import io.barnabas.net.text.Words;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import io.barnabas.net.text.Words;
 import java.util.function.LongFunction;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -58,7 +58,9 @@ public final class FinalComparison {
     public record Topic(int partitions, Origin id, Origin remembered, CopySettings settings) {
 
         boolean hasPolicy(String policy) {
-            return setting(TopicConfig.CLEANUP_POLICY_CONFIG).filter(value -> value.contains(policy)).isPresent();
+            return setting(TopicConfig.CLEANUP_POLICY_CONFIG)
+                    .filter(value -> value.contains(policy))
+                    .isPresent();
         }
 
         long limit(String key) {
@@ -110,14 +112,16 @@ public final class FinalComparison {
                 addMismatch(Item.partition(id), partition.mismatch().get());
             } else if (copied.contains(id)) {
                 long from = last.map(count -> partition.end() - count).orElse(0L);
-                ranges.put(id, new Range(from, partition.end(), topic(id).hasPolicy(TopicConfig.CLEANUP_POLICY_COMPACT)));
+                ranges.put(
+                        id, new Range(from, partition.end(), topic(id).hasPolicy(TopicConfig.CLEANUP_POLICY_COMPACT)));
             }
         }
     }
 
     /** Returns a line that says what will be read. */
     public String announcement() {
-        return "comparing " + last.map(count -> "the last " + Words.count(count, "offset")).orElse("all records") + " of "
+        return "comparing "
+                + last.map(count -> "the last " + Words.count(count, "offset")).orElse("all records") + " of "
                 + Words.count(ranges.size(), "partition") + " in both clusters";
     }
 
@@ -272,8 +276,9 @@ public final class FinalComparison {
         long retentionMs = topic(id).limit(TopicConfig.RETENTION_MS_CONFIG);
         if (retentionMs >= 0) {
             OffsetSpec oldestKept = OffsetSpec.forTimestamp(Math.max(0, System.currentTimeMillis() - retentionMs));
-            long first = requireNonNull(
-                    source.cluster().offsets(source.admin(), List.of(id), oldestKept).get(id));
+            long first = requireNonNull(source.cluster()
+                    .offsets(source.admin(), List.of(id), oldestKept)
+                    .get(id));
             if (first < 0 || first >= start(result, id)) {
                 return true;
             }
@@ -287,6 +292,8 @@ public final class FinalComparison {
     }
 
     private static long start(Description side, TopicPartition id) {
-        return side.find(Item.partition(id), Description.START).map(Long::parseLong).orElse(0L);
+        return side.find(Item.partition(id), Description.START)
+                .map(Long::parseLong)
+                .orElse(0L);
     }
 }

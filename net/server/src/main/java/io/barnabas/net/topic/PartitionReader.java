@@ -19,7 +19,12 @@ public sealed interface PartitionReader permits ReplicaReader, LeaderReader {
                 // Only the leader knows the remote part of a log, and a fetch waits for its download.
                 .filter(replica -> !StorageLayout.dependsOnStore(broker.quorum().image(), topic))
                 .<PartitionReader>map(ReplicaReader::new)
-                .orElseGet(() -> new LeaderReader(broker, topic, partition, Duration.ofSeconds(10)));
+                .orElseGet(() -> atLeader(broker, topic, partition));
+    }
+
+    /** Returns a reader of the leader's replica, which has all committed records. */
+    static PartitionReader atLeader(Broker broker, TopicInfo topic, int partition) {
+        return new LeaderReader(broker, topic, partition, Duration.ofSeconds(10));
     }
 
     /** Returns a reader of a replica on this node, which fails instead of waiting for a download. */

@@ -25,6 +25,7 @@ import io.barnabas.net.kafka.DropConnectionException;
 import io.barnabas.net.kafka.KafkaErrors;
 import io.barnabas.net.kafka.RequestContext;
 import io.barnabas.net.kafka.TopicTraffic;
+import io.barnabas.net.mirror.rules.DrainMark;
 import io.barnabas.net.schema.SchemaValidation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -148,6 +149,11 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         return !topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "").isEmpty();
     }
 
+    /** Returns the message for the producers of a topic that a standby has closed for its failover. */
+    private static Optional<String> drained(TopicInfo topic) {
+        return DrainMark.refusal(topic.name(), topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), ""));
+    }
+
     private void append(
             RequestContext context,
             ProduceRequestData request,
@@ -229,6 +235,10 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                 yield refuse(answer, not.error(), null);
             }
             case Partitions.Lookup.View _ -> refuse(answer, Errors.INVALID_TOPIC_EXCEPTION, OffsetsTopic.READ_ONLY);
+            // Decided by the metadata alone, so that a drain can tell from the topic's settings that this node refuses.
+            case Partitions.Lookup.Led led
+            when drained(led.topic()).isPresent() ->
+                refuse(answer, Errors.INVALID_RECORD, drained(led.topic()).orElseThrow());
             // The topic was just opened for clients, and its replica has yet to apply that. Clients retry this error.
             case Partitions.Lookup.Led led
             when led.replica().isCopy() && !isCopy(led.topic()) -> refuse(answer, Errors.NOT_LEADER_OR_FOLLOWER, null);

@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,7 +79,7 @@ final class Failover {
         }
         LinkStatus before = status(link);
         if (needsProbe && (order.isDryRun() || probe.answers(before))) {
-            return rehearse(link, before, probe.answers(before), List.of());
+            return rehearse(link, before).report(Outcome.DRY_RUN, probe.answers(before), List.of());
         }
         LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), true, System.currentTimeMillis()));
         Link paused = link(name);
@@ -93,12 +92,11 @@ final class Failover {
     }
 
     /** Makes the checks of a failover, and changes nothing. */
-    FailoverReport rehearse(Link link, LinkStatus status, @Nullable Boolean sourceAnswers, List<String> notes) {
+    FailoverRule rehearse(Link link, LinkStatus status) {
         // This proves that the metadata quorum commits.
         LinkCalls.propose(broker, MetadataCommand.NOTHING);
         Map<TopicPartition, LedMirror> led = findLeaders(link);
-        return new FailoverRule(status, link.definition().topics(), partitions(link), ends(led), led)
-                .report(Outcome.DRY_RUN, sourceAnswers, notes);
+        return new FailoverRule(status, link.definition().topics(), partitions(link), ends(led), led);
     }
 
     /** Reports an earlier failover, with what the link's last checkpoint says about that moment. */

@@ -30,6 +30,8 @@ public record LinkRequest(Action action, String name, JsonNode body) {
         RESUME(true, false),
         /** {@code FailoverOrder}; {@code FailoverReport}. */
         FAIL_OVER(true, false),
+        /** {@code DrainOrder}; {@code DrainProgress}. */
+        DRAIN(true, false),
         /** {@code MirrorLeaders.Question}; {@code MirrorLeaders.Answer}. The node that fails over asks the others. */
         MIRROR_LEADERS(false, true),
         /** {@link ReverseMessages.Order}; {@link ReverseMessages.Plan}. For the old cluster. */

@@ -5,17 +5,16 @@ import io.barnabas.net.link.status.rules.LinkStatus;
 import io.barnabas.net.link.status.rules.LinkWords;
 import io.barnabas.net.text.Words;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether a drain can take its next step. */
 public final class DrainRule {
-
-    /** The source is closed only when the rest takes about this long to copy, since its producers fail from then on. */
-    static final long MAX_LAG_MS = 5_000;
 
     /** Problems that do not go away without an operator. */
     private static final Set<LinkProblem.Kind> BLOCKING = Set.of(
@@ -42,39 +41,34 @@ public final class DrainRule {
                 .map(problem -> (LinkWords.text(problem) + " " + problem.advice()).strip());
     }
 
-    /** Returns what the link has to do before the source is closed; empty when it is near enough. */
-    public static Optional<String> beforeClosing(LinkStatus link) {
-        Optional<String> problem = link.problems().stream()
-                .filter(one -> !isPermanentLoss(one.kind()))
-                .findFirst()
-                .map(LinkWords::text);
-        Long lagMs = link.lagMs();
-        if (problem.isEmpty() && lagMs != null && lagMs <= MAX_LAG_MS) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                "the link to catch up" + problem.map(text -> ": " + text).orElse(""));
-    }
-
     /**
-     * Returns the partitions that do not end here where they end at the source, by name. An end that is unknown on either
-     * side is not an equal one.
+     * The distance of a link from given offsets of its source.
+     *
+     * @param partitions the names of those that end earlier here, or whose end is unknown
+     * @param offsets the offsets that are missing in those whose end is known
      */
-    public static List<String> incomplete(
-            List<TopicPartition> partitions, Map<TopicPartition, Long> sourceEnds, Map<TopicPartition, Long> ends) {
+    public record Backlog(List<String> partitions, long offsets) {}
+
+    public static Backlog backlog(Map<TopicPartition, Long> sourceEnds, LinkStatus link) {
+        Map<TopicPartition, @Nullable Long> ends = new HashMap<>();
+        link.topics()
+                .forEach(topic -> topic.partitions()
+                        .forEach(one -> ends.put(new TopicPartition(topic.name(), one.partition()), one.end())));
         List<String> names = new ArrayList<>();
-        for (TopicPartition id : partitions) {
-            Long end = ends.get(id);
-            if (end == null || !end.equals(sourceEnds.get(id))) {
-                names.add(id.topic() + ":" + id.partition());
+        long offsets = 0;
+        for (Map.Entry<TopicPartition, Long> source : sourceEnds.entrySet()) {
+            Long end = ends.get(source.getKey());
+            if (end == null || end < source.getValue()) {
+                names.add(source.getKey().topic() + ":" + source.getKey().partition());
+                offsets += end == null ? 0 : source.getValue() - end;
             }
         }
-        return names.stream().sorted().toList();
+        return new Backlog(names.stream().sorted().toList(), offsets);
     }
 
-    /** Describes the wait for the last records of some partitions, with the cause if the link knows one. */
-    public static String lastRecords(List<String> partitions, LinkStatus link) {
-        return "the last records of " + Words.some(partitions)
+    /** Describes the wait for a backlog, with the cause if the link knows one. */
+    public static String awaited(Backlog backlog, LinkStatus link) {
+        return "records of " + Words.some(backlog.partitions())
                 + link.problems().stream()
                         .filter(problem -> !isPermanentLoss(problem.kind()))
                         .findFirst()

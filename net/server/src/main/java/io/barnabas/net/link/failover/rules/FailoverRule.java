@@ -97,6 +97,22 @@ public record FailoverRule(
                 rows);
     }
 
+    /** Returns the report of the rehearsal of a drain, with the present figures of the link. */
+    public FailoverReport drainRehearsal(List<String> notes) {
+        FailoverReport now = report(Outcome.DRY_RUN, true, notes);
+        return new FailoverReport(
+                now.link(),
+                now.source(),
+                now.outcome(),
+                now.sourceAnswers(),
+                now.lagMs(),
+                now.missingOffsets(),
+                now.ageMs(),
+                problems(true).toList(),
+                now.notes(),
+                now.partitions());
+    }
+
     private List<Partition> rows(Outcome outcome) {
         Map<TopicPartition, LinkStatus.Partition> known = new HashMap<>();
         before.topics()

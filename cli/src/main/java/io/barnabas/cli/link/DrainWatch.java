@@ -1,0 +1,62 @@
+package io.barnabas.cli.link;
+
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Controls;
+import io.barnabas.cli.shared.Failures;
+import io.barnabas.cli.shared.Progress;
+import io.barnabas.cli.shared.rules.Work;
+import io.barnabas.net.link.failover.rules.DrainOrder;
+import io.barnabas.net.link.failover.rules.DrainProgress;
+import io.barnabas.net.link.failover.rules.FailoverReport;
+import io.barnabas.net.link.message.LinkException;
+import io.barnabas.net.link.message.LinkRequest;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Has the cluster drain a link, and shows the progress. The drain goes on only while this asks for it. */
+record DrainWatch(LinkClient client, String link, Progress progress) {
+
+    /** @param compareLast the number of offsets at the end of each partition that are compared; null for all */
+    FailoverReport run(Duration timeout, @Nullable Long compareLast, boolean isDryRun) {
+        UUID id = UUID.randomUUID();
+        long startNs = System.nanoTime();
+        Set<String> printed = new HashSet<>();
+        while (true) {
+            long leftMs = timeout.toMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+            DrainProgress state = ask(new DrainOrder(id, leftMs, compareLast, isDryRun), !printed.isEmpty());
+            state.lines().stream().filter(printed::add).map(Controls::shown).forEach(progress.out()::println);
+            progress.out().flush();
+            if (state.report() != null) {
+                return state.report();
+            }
+            if (state.failure() != null) {
+                throw new CommandFailedException(state.failure());
+            }
+            DrainProgress.Measure work = state.work();
+            if (work == null) {
+                progress.close();
+            } else {
+                progress.show(work.activity(), Work.ofOffsets(work.offsets(), work.totalOffsets(), work.bytes()));
+            }
+        }
+    }
+
+    private DrainProgress ask(DrainOrder order, boolean hasBegun) {
+        try {
+            return client.ask(LinkRequest.of(LinkRequest.Action.DRAIN, link, order), DrainProgress.class);
+        } catch (CommandFailedException e) {
+            if (!hasBegun || e.isCausedBy(LinkException.class)) {
+                throw e;
+            }
+            throw new CommandFailedException(
+                    Failures.line(e)
+                            + ". Unless the link has failed over, this cluster opens the source's topics again as"
+                            + " soon as it can; run the command again",
+                    e.getCause());
+        }
+    }
+}

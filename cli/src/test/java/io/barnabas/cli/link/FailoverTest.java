@@ -1,0 +1,159 @@
+package io.barnabas.cli.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.cli.Run;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.util.DefaultLocale;
+
+/** Failovers between two clusters, whose nodes the tests stop and start again. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("cluster")
+@DefaultLocale("en")
+class FailoverTest {
+
+    @RegisterExtension
+    static final TestCluster SOURCE = new TestCluster(1);
+
+    @RegisterExtension
+    static final TestCluster STANDBY = new TestCluster(3);
+
+    @Test
+    void aFailoverNeedsNeitherTheSourceNorAllNodes() throws Exception {
+        TopicPartition partition = new TopicPartition("plain", 0);
+        SOURCE.create("plain", 3);
+        SOURCE.write(partition, 0, 20);
+        STANDBY.succeed("link create plain --topic plain --from " + SOURCE.bootstrap());
+        until(() -> STANDBY.read(partition).size() == 20);
+
+        assertThat(STANDBY.fail("link failover plain")).contains("still answers", "--drain", "--yes confirms it");
+        assertThat(STANDBY.succeed("link failover plain --dry-run"))
+                .contains("can fail over", "3 partitions", "What may be lost", "nothing was changed");
+        assertThat(STANDBY.succeed("link list")).contains("active");
+
+        SOURCE.stop();
+        STANDBY.stop(3);
+        try {
+            JsonNode report = json("link failover plain");
+            STANDBY.write(partition, 100, 101);
+
+            assertThat(report.path("outcome").asText()).isEqualTo("FAILED_OVER");
+            assertThat(report.path("sourceAnswers").asBoolean(true)).isFalse();
+            assertThat(report.findValuesAsText("end")).containsExactly("20", "0", "0");
+            assertThat(report.findValuesAsText("writable")).containsOnly("true");
+            assertThat(STANDBY.read(partition)).hasSize(21).endsWith("19=19", "20=100");
+            JsonNode repeated = json("link failover plain");
+            assertThat(repeated.path("outcome").asText()).isEqualTo("ALREADY_FAILED_OVER");
+            assertThat(repeated.findValuesAsText("end")).containsExactly("20", "0", "0");
+        } finally {
+            SOURCE.start();
+            STANDBY.start();
+        }
+    }
+
+    @Test
+    void aDrainLosesNothingOrLeavesBothClustersAsTheyWere() throws Exception {
+        TopicPartition partition = new TopicPartition("drained", 0);
+        SOURCE.create("drained", 2);
+        SOURCE.write(partition, 0, 10);
+        STANDBY.succeed("link create drained --topic drained --from " + SOURCE.bootstrap());
+        until(() -> STANDBY.read(partition).size() == 10);
+        assertThat(STANDBY.succeed("link failover drained --drain --dry-run"))
+                .contains("would close 1 topic", "nothing was changed");
+        assertThat(follows("drained")).isEmpty();
+
+        Map<String, Object> transactional = Map.of(
+                "bootstrap.servers", SOURCE.bootstrap(), "transactional.id", "open", "transaction.timeout.ms", 600_000);
+        try (var producer = new KafkaProducer<>(transactional, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("drained", 0, "key", "in a transaction"))
+                    .get();
+
+            // The open transaction holds up this drain until it is given up.
+            CompletableFuture<Run> interrupted = inBackground("link failover drained --drain");
+            until(() -> !follows("drained").isEmpty());
+            assertThatThrownBy(() -> SOURCE.write(partition, 10, 11)).hasMessageContaining("link failover --drain");
+            STANDBY.succeed("link pause drained");
+            assertThat(interrupted.get().exit()).isOne();
+            assertThat(interrupted.get().err()).contains("the link is paused", "takes writes as before");
+            SOURCE.write(partition, 10, 11);
+            STANDBY.succeed("link resume drained");
+            assertThat(STANDBY.fail("link failover drained --drain --timeout 300ms"))
+                    .contains("--timeout has passed");
+            assertThat(follows("drained")).isEmpty();
+
+            // This one outlasts the node that has begun it.
+            CompletableFuture<Run> drain = inBackground("link failover drained --drain --output json");
+            until(() -> !follows("drained").isEmpty());
+            STANDBY.stop(
+                    STANDBY.admin().describeMetadataQuorum().quorumInfo().get().leaderId());
+            SOURCE.admin()
+                    .alterConsumerGroupOffsets("readers", Map.of(partition, new OffsetAndMetadata(7)))
+                    .all()
+                    .get();
+            producer.commitTransaction();
+
+            assertThat(drain.get().exit()).as("%s", drain.get()).isZero();
+            JsonNode report = new ObjectMapper().readTree(drain.get().out());
+            assertThat(report.path("outcome").asText()).isEqualTo("DRAINED");
+            assertThat(report.path("missingOffsets").asLong(-1)).isZero();
+            assertThat(report.path("notes").toString()).contains("12 records compared and equal");
+        } finally {
+            STANDBY.start();
+        }
+        assertThat(STANDBY.read(partition)).hasSize(12).isEqualTo(SOURCE.read(partition));
+        assertThat(STANDBY.admin()
+                        .listConsumerGroupOffsets("readers")
+                        .partitionsToOffsetAndMetadata()
+                        .get())
+                .containsEntry(partition, new OffsetAndMetadata(7));
+        STANDBY.write(partition, 11, 12);
+        assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("has moved to cluster");
+    }
+
+    private static CompletableFuture<Run> inBackground(String line) {
+        return CompletableFuture.supplyAsync(
+                () -> STANDBY.run(line), task -> Thread.ofPlatform().start(task));
+    }
+
+    private static JsonNode json(String line) throws Exception {
+        return new ObjectMapper().readTree(STANDBY.succeed(line + " --output json"));
+    }
+
+    private static String follows(String topic) throws Exception {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        return SOURCE.admin()
+                .describeConfigs(List.of(resource))
+                .all()
+                .get()
+                .get(resource)
+                .get("follows")
+                .value();
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(50))
+                .until(condition);
+    }
+}

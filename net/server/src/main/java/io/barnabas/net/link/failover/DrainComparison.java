@@ -1,0 +1,163 @@
+package io.barnabas.net.link.failover;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.compare.ClusterReader;
+import io.barnabas.net.compare.RecordReader;
+import io.barnabas.net.compare.rules.Comparison;
+import io.barnabas.net.compare.rules.Description;
+import io.barnabas.net.compare.rules.Difference;
+import io.barnabas.net.compare.rules.Item;
+import io.barnabas.net.link.failover.rules.DrainProgress;
+import io.barnabas.net.link.message.LinkException;
+import io.barnabas.net.mirror.CopiedTopics;
+import io.barnabas.net.mirror.FinalComparison;
+import io.barnabas.net.mirror.SourceGroups;
+import io.barnabas.net.mirror.rules.CopySettings;
+import io.barnabas.net.mirror.rules.Origin;
+import io.barnabas.net.text.Words;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Runs the {@link FinalComparison} for a drain, and copies the last group offsets on the way.
+ *
+ * @param synchronize copies all that is not records
+ */
+record DrainComparison(SourceTopics source, ComparedStandby copy, DrainSession session, Runnable synchronize) {
+
+    /**
+     * Returns notes for the report if the clusters are equal; empty when the source has taken more records meanwhile.
+     *
+     * @param ends the offsets at which the partitions end in both clusters
+     * @throws LinkException when they differ
+     */
+    Optional<List<String>> run(Link link, List<TopicInfo> mirrors, Map<TopicPartition, Long> ends) {
+        ClusterReader reader = source.reader();
+        Map<String, FinalComparison.Topic> topics = topics(link, mirrors);
+        List<FinalComparison.Partition> partitions = new ArrayList<>();
+        reader.cluster()
+                .offsets(reader.admin(), ends.keySet(), OffsetSpec.earliest())
+                .forEach((id, start) -> partitions.add(
+                        new FinalComparison.Partition(id, start, requireNonNull(ends.get(id)), Optional.empty())));
+        Optional<Long> last = Optional.ofNullable(session.order().compareLast());
+        FinalComparison comparison = new FinalComparison(reader, copy, topics.keySet(), topics, partitions, last);
+        session.say(comparison.announcement());
+        session.step("the comparison of the records");
+        FinalComparison.Records records = comparison.addRecords(this::progress);
+        session.show(null);
+
+        List<String> notes = new ArrayList<>();
+        notes.add(Words.count(records.count(), "record") + " compared and equal.");
+        if (!records.sampled().isEmpty()) {
+            notes.add("A sample of the keys was compared in these large compacted partitions: "
+                    + Words.some(records.sampled()) + ".");
+        }
+        comparison.addGroups(copyGroups(ends, notes));
+        comparison.addTopics(topics(link, mirrors), Map.of());
+        Comparison result = comparison
+                .result()
+                .expecting(
+                        one -> one.property().equals(Description.START) && one.isSmallerInResult(),
+                        "this cluster has yet to delete the records between");
+        if (result.unexpected().stream().anyMatch(DrainComparison::isGrowth)) {
+            return Optional.empty();
+        }
+        result.differences().stream().filter(Difference::isExpected).forEach(one -> notes.add(one + "."));
+        if (!result.isEqual()) {
+            result.unexpected().forEach(one -> session.say("difference: " + one));
+            throw LinkException.refused("the comparison of this cluster with the source found "
+                    + Words.count(result.unexpected().size(), "difference"));
+        }
+        return Optional.of(notes);
+    }
+
+    private static boolean isGrowth(Difference one) {
+        return one.isSmallerInResult()
+                && (one.property().equals(Description.END) || one.property().equals(Description.PARTITIONS));
+    }
+
+    private RecordReader.Listener progress(long totalOffsets) {
+        AtomicLong readOffsets = new AtomicLong();
+        AtomicLong readBytes = new AtomicLong();
+        return (offsets, bytes) -> {
+            session.check();
+            session.show(new DrainProgress.Measure(
+                    "Comparing both clusters",
+                    readOffsets.addAndGet(offsets),
+                    totalOffsets,
+                    readBytes.addAndGet(bytes)));
+        };
+    }
+
+    /** Has the offsets of groups copied, and returns those that stood still meanwhile, which must now be the same here. */
+    private Map<Item, Map<TopicPartition, OffsetAndMetadata>> copyGroups(
+            Map<TopicPartition, Long> ends, List<String> notes) {
+        var before = positions(ends);
+        synchronize.run();
+        var after = positions(ends);
+        List<String> running = after.keySet().stream()
+                .filter(group -> !requireNonNull(after.get(group)).equals(before.get(group)))
+                .map(Item::name)
+                .sorted()
+                .toList();
+        if (!running.isEmpty()) {
+            notes.add(
+                    "These groups still commit offsets at the source, and will read again what they process there from now"
+                            + " on: " + Words.some(running) + ".");
+        }
+        after.keySet().removeIf(group -> running.contains(group.name()));
+        return after;
+    }
+
+    /** Returns the source's offsets on the mirror partitions. A link copies none beyond the end of its partition. */
+    private Map<Item, Map<TopicPartition, OffsetAndMetadata>> positions(Map<TopicPartition, Long> ends) {
+        ClusterReader reader = source.reader();
+        Map<Item, Map<TopicPartition, OffsetAndMetadata>> all = new HashMap<>();
+        List<Item> groups = SourceGroups.withPositions(
+                reader.cluster().get(reader.admin().listGroups().all()));
+        reader.committed(groups)
+                .forEach((group, positions) -> positions.forEach((id, position) -> {
+                    Long end = ends.get(id);
+                    if (end != null) {
+                        all.computeIfAbsent(group, _ -> new HashMap<>())
+                                .put(id, new OffsetAndMetadata(Math.min(position.offset(), end)));
+                    }
+                }));
+        return all;
+    }
+
+    private Map<String, FinalComparison.Topic> topics(Link link, List<TopicInfo> mirrors) {
+        List<String> names = mirrors.stream().map(TopicInfo::name).toList();
+        Map<String, TopicDescription> originals = source.describe(names);
+        Map<String, Config> settings = source.reader().settings(names);
+        String clusterId = link.source().clusterId();
+        Map<String, FinalComparison.Topic> topics = new HashMap<>();
+        for (TopicInfo mirror : mirrors) {
+            TopicDescription original = requireNonNull(originals.get(mirror.name()));
+            String remembered = link.mirror(mirror.id()).orElseThrow().sourceTopicId();
+            topics.put(
+                    mirror.name(),
+                    new FinalComparison.Topic(
+                            original.partitions().size(),
+                            Origin.of(clusterId, original.topicId()),
+                            new Origin(clusterId, Optional.of(remembered).filter(id -> !id.isEmpty())),
+                            CopySettings.of(
+                                    CopiedTopics.values(requireNonNull(settings.get(mirror.name()))),
+                                    copy.settings(mirror.name()),
+                                    mirror.partitions().getFirst().wanted().size())));
+        }
+        return topics;
+    }
+}
