@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules;
 
+import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
@@ -40,17 +41,24 @@ public final class FencedPlacement {
                         .map(topic -> new MetadataCommand.CreatePartitions(
                                 create.topic(),
                                 create.total(),
-                                place(
-                                        image,
-                                        topic.partitions().stream()
-                                                .map(PartitionInfo::wanted)
-                                                .toList(),
-                                        create.total() - topic.partitions().size(),
-                                        topic.partitions().getFirst().wanted().size(),
-                                        topic.id())))
+                                grow(image, topic, create.total())))
                         .orElse(create);
+            case LinkCommand.AddMirrorTopic add ->
+                new LinkCommand.AddMirrorTopic(add.link(), (MetadataCommand.CreateTopic) complete(image, add.topic()), add.sourceTopicId(), add.isEmpty());
+            case LinkCommand.UpdateMirrorTopic update when update.assignments().isEmpty() ->
+                new LinkCommand.UpdateMirrorTopic(update.link(), update.topicId(), update.partitions(), update.set(), update.unset(),
+                    image.topic(update.topicId()).map(topic -> grow(image, topic, update.partitions())).orElse(List.of()));
             default -> command;
         };
+    }
+
+    private static List<List<Integer>> grow(MetadataImage image, TopicInfo topic, int total) {
+        return place(
+                image,
+                topic.partitions().stream().map(PartitionInfo::wanted).toList(),
+                total - topic.partitions().size(),
+                topic.partitions().getFirst().wanted().size(),
+                topic.id());
     }
 
     /** Returns the replica lists; none when enough nodes are live, or when no placement is possible. */

@@ -79,6 +79,7 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
      *
      * @param partitions the least number of partitions that the topic has afterwards
      * @param set overrides, already validated by the proposer
+     * @param assignments of the new partitions, as {@link FencedPlacement} names them; empty for placement by the quorum
      * @param assignments as in {@link MetadataCommand.CreatePartitions}
      */
     @Tag(86)
