@@ -100,8 +100,8 @@ class UniformOptionsTest {
     @Test
     void theFirstParameterOfACommandOnExistingThingsIsCompleted() {
         COMMANDS.forEach((name, command) -> {
-            if (name.matches("(topic|partition|config|group|node|user|acl|schema|transaction) .*")
-                    && !name.matches("topic create|user add|schema import")
+            if (name.matches("(topic|partition|config|group|node|user|acl|schema|transaction|link) .*")
+                    && !name.matches("topic create|user add|schema import|link create")
                     && !command.positionalParameters().isEmpty()) {
                 assertThat(NameKind.of(command, command.positionalParameters().getFirst()))
                         .as(name)

@@ -15,6 +15,7 @@ public enum NameKind {
     USER,
     SUBJECT,
     TRANSACTION,
+    LINK,
     /** {@code topic:NAME}, {@code node:ID} and the other resources that have settings. */
     CONFIG_TARGET,
     /** {@code topic:NAME}, {@code group:NAME} and the other resources of access rules. */
@@ -30,6 +31,10 @@ public enum NameKind {
         // The topics of follow and restore are in another cluster and in a backup.
         if (command.findOption(Cursor.BOOTSTRAP_SERVER) == null || path.matches("follow|restore")) {
             return Optional.empty();
+        }
+        // So are those of a link.
+        if (path.startsWith("link ")) {
+            return argument.isPositional() && !path.equals("link create") ? Optional.of(LINK) : Optional.empty();
         }
         String place = argument instanceof OptionSpec option ? option.longestName() : path;
         return Optional.ofNullable(

@@ -1,5 +1,9 @@
 package io.barnabas.cli.link;
 
+import java.util.TreeMap;
+import java.util.Map;
+import io.barnabas.net.link.message.LinkRequest.Action;
+import io.barnabas.net.link.message.LinkView;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
@@ -69,6 +73,23 @@ public final class LinkClient {
             }
             Pause.ofMillis(PAUSE_MS);
         }
+    }
+
+    /** Returns the link of each mirror topic, by the topic's name; none if this user or this cluster gives no answer. */
+    public Map<String, LinkView> ownersIfKnown() {
+        Map<String, LinkView> owners = new TreeMap<>();
+        try {
+            for (LinkView link : ask(LinkRequest.of(Action.LIST, ""), LinkView.All.class, Duration.ZERO).links()) {
+                if (!link.state().equals(LinkView.FAILED_OVER)) {
+                    ask(LinkRequest.of(Action.DESCRIBE, link.name()), LinkView.class, Duration.ZERO)
+                            .topics()
+                            .forEach(topic -> owners.put(topic.name(), link));
+                }
+            }
+        } catch (CommandFailedException _) {
+            // The nodes protect mirror topics anyway; the caller only wants a better message.
+        }
+        return owners;
     }
 
     /** Returns the quorum's leader, which has the newest metadata, and after failures each of the nodes in turn. */
