@@ -155,8 +155,8 @@ public final class TopicConfigs {
 
     public static final Setting<String> FOLLOWS =
             TOPIC.add("follows", text("the id of a cluster", value -> true), "", """
-            Ids of the cluster and the topic of which this topic is a copy, as 'barnabas follow' sets them. Clients cannot
-            write to it meanwhile.""");
+            Ids of the cluster and the topic of which this topic is a copy, as 'barnabas follow' or a link sets them. Clients
+            cannot write to it meanwhile.""");
 
     public static final Setting<Boolean> KEY_SCHEMA_VALIDATION = schemaValidation("key");
     public static final Setting<String> KEY_SUBJECT_STRATEGY = subjectStrategy("key");
