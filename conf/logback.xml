@@ -44,6 +44,9 @@
   <!-- Tells of every append that a leader sends to a replica that has failed, many times a second. -->
   <logger name="org.apache.ratis.server.RaftServer$Division" level="OFF"/>
   <logger name="org.apache.kafka" level="WARN"/>
+  <!-- The clients of a link would log every attempt to reach its source. The link reports the failure once. -->
+  <logger name="org.apache.kafka.clients.NetworkClient" level="OFF"/>
+  <logger name="org.apache.kafka.clients.admin" level="OFF"/>
 
   <root level="WARN">
     <appender-ref ref="LOG"/>

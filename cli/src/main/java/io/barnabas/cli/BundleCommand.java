@@ -51,6 +51,8 @@ final class BundleCommand implements Runnable {
             "node log-dirs --replicas",
             "balance",
             "balance --history",
+            "link list",
+            "link status",
             "config describe nodes --all",
             "topic list",
             "group list",

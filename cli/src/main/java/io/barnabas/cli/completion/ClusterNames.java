@@ -1,14 +1,14 @@
 package io.barnabas.cli.completion;
 
-import io.barnabas.net.link.message.LinkRequest;
-import io.barnabas.net.link.message.LinkView;
-import io.barnabas.cli.link.LinkClient;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.cli.link.LinkClient;
 import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.PartitionRef;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkView;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -74,7 +74,10 @@ final class ClusterNames {
             case USER -> cluster.get(admin.describeUserScramCredentials().users()).stream();
             case TRANSACTION ->
                 cluster.get(admin.listTransactions().all()).stream().map(TransactionListing::transactionalId);
-            case LINK -> new LinkClient(cluster, admin).ask(LinkRequest.of(LinkRequest.Action.LIST, ""), LinkView.All.class).links().stream().map(LinkView::name);
+            case LINK ->
+                new LinkClient(cluster, admin)
+                        .ask(LinkRequest.of(LinkRequest.Action.LIST, ""), LinkView.All.class).links().stream()
+                                .map(LinkView::name);
             case SUBJECT -> subjects().stream();
             case CONFIG_TARGET ->
                 Stream.concat(

@@ -1,5 +1,6 @@
 package io.barnabas.cli.follow;
 
+import io.barnabas.cli.link.LinkClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
@@ -120,6 +121,7 @@ public final class FollowCommand implements Runnable {
             if (sourceId.equals(cluster.get(admin.describeCluster().clusterId()))) {
                 throw new CommandFailedException(other + " is this cluster itself");
             }
+            refuseMirrorTopics(admin, sourceId, selection);
             ClusterReader source = new ClusterReader(otherCluster, sourceAdmin);
             ClusterReader here = new ClusterReader(cluster, admin);
             FollowingTopics destination =
@@ -136,6 +138,17 @@ public final class FollowCommand implements Runnable {
                 }
             }
         }
+    }
+
+    /** A link's mirror topics look like the copies of an earlier run, but take no batches from clients. */
+    private void refuseMirrorTopics(Admin admin, String sourceId, TopicSelection selection) {
+        new LinkClient(cluster, admin).ownersIfKnown().forEach((topic, link) -> {
+            if (link.sourceClusterId().equals(sourceId) && selection.includes(topic)) {
+                throw new CommandFailedException("topic '" + topic + "' is a mirror topic of link '" + link.name()
+                        + "'; leave it out with --topic, or move over with 'barnabas link failover " + link.name()
+                        + "'");
+            }
+        });
     }
 
     /** Prints the result of {@code --finish} as a document, and the statuses of a run without an end as lines. */

@@ -1,9 +1,5 @@
 package io.barnabas.cli.link;
 
-import java.util.TreeMap;
-import java.util.Map;
-import io.barnabas.net.link.message.LinkRequest.Action;
-import io.barnabas.net.link.message.LinkView;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
@@ -12,10 +8,14 @@ import io.barnabas.net.client.KafkaConnection;
 import io.barnabas.net.link.message.LinkException;
 import io.barnabas.net.link.message.LinkMessages;
 import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkRequest.Action;
+import io.barnabas.net.link.message.LinkView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.common.Node;
@@ -79,7 +79,8 @@ public final class LinkClient {
     public Map<String, LinkView> ownersIfKnown() {
         Map<String, LinkView> owners = new TreeMap<>();
         try {
-            for (LinkView link : ask(LinkRequest.of(Action.LIST, ""), LinkView.All.class, Duration.ZERO).links()) {
+            for (LinkView link : ask(LinkRequest.of(Action.LIST, ""), LinkView.All.class, Duration.ZERO)
+                    .links()) {
                 if (!link.state().equals(LinkView.FAILED_OVER)) {
                     ask(LinkRequest.of(Action.DESCRIBE, link.name()), LinkView.class, Duration.ZERO)
                             .topics()

@@ -64,6 +64,10 @@ final class LinkDeleteCommand implements Runnable {
         if (link.topics().isEmpty()) {
             return "It has no mirror topics.";
         }
+        if (link.state().equals(LinkView.REVERSING)) {
+            return "Its topics stay read-only, and may still have records that the source lacks. 'barnabas link reverse'"
+                    + " begins again, and 'barnabas config unset topic:NAME follows' opens a topic as it is.";
+        }
         return link.state().equals(LinkView.FAILED_OVER)
                 ? "Its topics stay writable. Without its fork offsets, 'barnabas link reverse' cannot make the old source"
                         + " follow this cluster."

@@ -2,6 +2,7 @@ package io.barnabas.cli.partition;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.cli.link.LinkClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
@@ -159,10 +160,12 @@ final class PartitionTrimCommand implements Runnable {
     private CommandFailedException withCause(
             Admin admin, List<TopicPartition> partitions, CommandFailedException failure) {
         if (failure.isCausedBy(PolicyViolationException.class)) {
+            String reason = Optional.ofNullable(
+                            new LinkClient(cluster, admin).ownersIfKnown().get(wanted.topic()))
+                    .map(link -> "it is a mirror topic of link '" + link.name() + "'; trim it at the source")
+                    .orElse("its cleanup.policy does not include delete");
             return new CommandFailedException(
-                    "topic '" + wanted.topic()
-                            + "' cannot be trimmed, because its cleanup.policy does not include delete",
-                    failure);
+                    "topic '" + wanted.topic() + "' cannot be trimmed, because " + reason, failure);
         }
         return ReplicaConditions.remoteTrouble(cluster, admin, partitions, PartitionTrimCommand::obstacle)
                 .filter(cause -> failure.getCause() == null || failure.isCausedBy(TimeoutException.class))

@@ -194,6 +194,10 @@ final class Planner {
         BackupEntry.Topic entry = stored.entry();
         String name = request.newName().orElse(entry.name());
         Map<String, String> settings = new TreeMap<>(entry.settings());
+        if (!settings.getOrDefault(Copies.FOLLOWS, "").isEmpty()
+                && RestoreMark.parse(settings.get(Copies.FOLLOWS)).isEmpty()) {
+            notes.add("topics that followed another cluster become ordinary, writable topics: a backup has no links");
+        }
         settings.keySet().removeAll(LEFT_OUT);
         if (!(request.isWholeCluster() && name.equals(Plan.SCHEMAS))) {
             settings.putAll(request.configs());

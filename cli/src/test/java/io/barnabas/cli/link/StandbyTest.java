@@ -1,16 +1,25 @@
 package io.barnabas.cli.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.barnabas.cli.Run;
 import io.barnabas.cli.secure.ClientSettings;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -67,6 +76,79 @@ class StandbyTest {
         STANDBY.succeed("link update checked --source-config " + addUser("checker", "second-Secret"));
         assertThat(STANDBY.succeed("link delete checked")).contains("Deleted link checked");
         assertThat(STANDBY.fail("link pause checked")).contains("there is no link 'checked'");
+    }
+
+    @Test
+    void thePasswordOfALinkNeverLeavesTheNodes() throws Exception {
+        SOURCE.create("secret-a", 1);
+        Path login = addUser("keeper", "hidden-Secret");
+        SOURCE.succeed("acl add keeper all topic:secret-*");
+        try (Disclosures disclosures = new Disclosures()) {
+            STANDBY.succeed("link create secret --from " + SOURCE.secureAddress() + " --source-config " + login);
+            STANDBY.fail("link update secret --source-config " + login(SOURCE.authority(), "keeper", "wrong-Secret"));
+
+            Map<String, String> texts = disclosures.of(STANDBY, directory);
+
+            assertThat(texts)
+                    .allSatisfy((origin, text) -> assertThat(text).as(origin).doesNotContain("-Secret"));
+            assertThat(List.of(texts.get("bundle"), texts.get("/api/v1/links")))
+                    .allMatch(text -> text.contains(SOURCE.secureAddress()));
+            assertThat(texts.get("log")).contains("link create secret", "link update secret, refused");
+        } finally {
+            STANDBY.run("link delete secret");
+        }
+    }
+
+    @Test
+    void onlyItsLinkChangesAMirrorTopic() throws Exception {
+        TopicPartition kept = new TopicPartition("owned-kept", 0);
+        SOURCE.create(kept.topic(), 1);
+        SOURCE.create("owned-dropped", 1);
+        String from = " --from " + SOURCE.bootstrap();
+        STANDBY.succeed("link create owned --topic ^owned-" + from);
+        awaitMirrorTopics("owned", "owned-dropped", "owned-kept");
+
+        assertThatThrownBy(() -> STANDBY.write(kept, 0, 1)).hasMessageContaining("mirror topic of link 'owned'");
+        for (String refused : List.of(
+                "config unset topic:owned-kept follows",
+                "topic alter owned-kept --partitions 2",
+                "partition trim owned-kept:0 --before end",
+                "follow " + SOURCE.bootstrap() + " --topic owned-kept --finish",
+                "link create second --topic owned-kept" + from)) {
+            assertThat(STANDBY.fail(refused)).as(refused).contains("mirror topic of link 'owned'");
+        }
+        assertThat(Run.with(
+                                "barnabas link pause --bootstrap-server " + STANDBY.bootstrap() + " own",
+                                "completion",
+                                "--names",
+                                "bash",
+                                "--timeout",
+                                "1m")
+                        .out()
+                        .lines()
+                        .map(String::strip))
+                .containsExactly("ed");
+
+        assertThat(STANDBY.succeed("link update owned --topic owned-kept"))
+                .contains("stops mirroring 1 topic (owned-dropped)");
+        STANDBY.succeed("config unset topic:owned-dropped follows");
+        STANDBY.write(new TopicPartition("owned-dropped", 0), 0, 1);
+
+        assertThat(STANDBY.succeed("link delete owned")).contains("owned-kept", "stay read-only");
+        STANDBY.succeed("link create owned-again --topic owned-kept" + from);
+        awaitMirrorTopics("owned-again", "owned-kept");
+        STANDBY.succeed("link delete owned-again");
+    }
+
+    private static void awaitMirrorTopics(String link, String... topics) {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(LinkClient.ask(
+                                        new ClusterClient(STANDBY.bootstrap()),
+                                        LinkRequest.of(LinkRequest.Action.DESCRIBE, link),
+                                        LinkView.class)
+                                .topics())
+                        .extracting(LinkView.Topic::name)
+                        .contains(topics));
     }
 
     /** Gives a user of the source a password, and returns the file for {@code --source-config}. */

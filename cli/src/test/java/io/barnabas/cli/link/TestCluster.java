@@ -129,6 +129,11 @@ final class TestCluster implements BeforeAllCallback {
         return cluster.bootstrap();
     }
 
+    /** The console of the last node, which needs no login if the cluster has several. */
+    String openConsole() {
+        return new LocalCluster(directory, List.of(cluster.node(size))).console();
+    }
+
     String secureAddress() {
         return LocalCluster.HOST + ":" + securePort;
     }

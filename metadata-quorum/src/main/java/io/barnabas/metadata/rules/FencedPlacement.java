@@ -1,10 +1,10 @@
 package io.barnabas.metadata.rules;
 
-import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,15 +39,25 @@ public final class FencedPlacement {
             when create.assignments().isEmpty() ->
                 image.topic(create.topic())
                         .map(topic -> new MetadataCommand.CreatePartitions(
-                                create.topic(),
-                                create.total(),
-                                grow(image, topic, create.total())))
+                                create.topic(), create.total(), grow(image, topic, create.total())))
                         .orElse(create);
             case LinkCommand.AddMirrorTopic add ->
-                new LinkCommand.AddMirrorTopic(add.link(), (MetadataCommand.CreateTopic) complete(image, add.topic()), add.sourceTopicId(), add.isEmpty());
-            case LinkCommand.UpdateMirrorTopic update when update.assignments().isEmpty() ->
-                new LinkCommand.UpdateMirrorTopic(update.link(), update.topicId(), update.partitions(), update.set(), update.unset(),
-                    image.topic(update.topicId()).map(topic -> grow(image, topic, update.partitions())).orElse(List.of()));
+                new LinkCommand.AddMirrorTopic(
+                        add.link(),
+                        (MetadataCommand.CreateTopic) complete(image, add.topic()),
+                        add.sourceTopicId(),
+                        add.isEmpty());
+            case LinkCommand.UpdateMirrorTopic update
+            when update.assignments().isEmpty() ->
+                new LinkCommand.UpdateMirrorTopic(
+                        update.link(),
+                        update.topicId(),
+                        update.partitions(),
+                        update.set(),
+                        update.unset(),
+                        image.topic(update.topicId())
+                                .map(topic -> grow(image, topic, update.partitions()))
+                                .orElse(List.of()));
             default -> command;
         };
     }

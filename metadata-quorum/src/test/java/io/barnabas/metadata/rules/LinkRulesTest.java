@@ -148,10 +148,14 @@ class LinkRulesTest {
         accept(new MetadataCommand.RegisterNode(
                 "here", 2, new UUID(0, 2), List.of(), "h:3", "h:4", Optional.empty(), new UUID(0, 0)));
         accept(new MetadataCommand.FenceNode(2, image.index()));
-        MetadataCommand.CreateTopic wide = new MetadataCommand.CreateTopic(UUID.randomUUID(), "wide", 1, 2, List.of(), Map.of());
+        MetadataCommand.CreateTopic wide =
+                new MetadataCommand.CreateTopic(UUID.randomUUID(), "wide", 1, 2, List.of(), Map.of());
         accept(FencedPlacement.complete(image, new LinkCommand.AddMirrorTopic(ref("paris"), wide, "t2", false)));
-        accept(FencedPlacement.complete(image, new LinkCommand.UpdateMirrorTopic(ref("paris"), wide.topicId(), 3, Map.of(), List.of())));
-        assertThat(image.topic("wide").orElseThrow().partitions()).hasSize(3).allMatch(partition -> partition.replicas().equals(List.of(1, 2)));
+        accept(FencedPlacement.complete(
+                image, new LinkCommand.UpdateMirrorTopic(ref("paris"), wide.topicId(), 3, Map.of(), List.of())));
+        assertThat(image.topic("wide").orElseThrow().partitions())
+                .hasSize(3)
+                .allMatch(partition -> partition.replicas().equals(List.of(1, 2)));
     }
 
     @Test

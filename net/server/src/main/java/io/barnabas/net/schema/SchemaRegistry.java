@@ -216,8 +216,14 @@ public final class SchemaRegistry {
                     .because("The registry cannot write: " + Causes.message(e));
         }
         if (!TopicConfigs.FOLLOWS.in(topic.configs()).isEmpty()) {
+            String command = broker.quorum()
+                    .image()
+                    .links()
+                    .owner(topic.id())
+                    .map(link -> "link failover " + link.name())
+                    .orElse("follow --finish");
             throw RegistryError.NOT_PERMITTED.because("The registry is read-only while " + TOPIC.name()
-                    + " follows another cluster; 'barnabas follow --finish' ends that.");
+                    + " follows another cluster; 'barnabas " + command + "' ends that.");
         }
         return topic;
     }

@@ -89,7 +89,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 yield CompletableFuture.completedFuture(null);
             }
             case Partitions.Lookup.Led led
-            when !keepsByAge(led.topic()) -> {
+            when !keepsByAge(led.topic()) || isMirrored(led.topic()) -> {
                 fill(answer, Errors.POLICY_VIOLATION, UNKNOWN_OFFSET);
                 yield CompletableFuture.completedFuture(null);
             }
@@ -98,6 +98,11 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                         .completeOnTimeout(null, Math.max(timeoutMs, LEAST_TIMEOUT_MS), TimeUnit.MILLISECONDS)
                         .thenAccept(outcome -> fill(answer, outcome));
         };
+    }
+
+    /** Only its link trims a mirror topic. */
+    private boolean isMirrored(TopicInfo topic) {
+        return broker.quorum().image().links().owner(topic.id()).isPresent();
     }
 
     /** Whether the topic deletes old records. A log that is only compacted keeps the newest record of each key for good. */

@@ -7,6 +7,7 @@ import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.log.ProducerContext;
 import io.barnabas.log.ReadOutcome;
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.metadata.rules.MirrorTopicRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -149,9 +150,14 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         return !topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "").isEmpty();
     }
 
-    /** Returns the message for the producers of a topic that a standby has closed for its failover. */
-    private static Optional<String> drained(TopicInfo topic) {
-        return DrainMark.refusal(topic.name(), topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), ""));
+    /** Returns the message for all clients of a topic that a link owns, or that a standby has closed for its failover. */
+    private Optional<String> linkRefusal(TopicInfo topic) {
+        String follows = topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "");
+        return follows.isEmpty()
+                ? Optional.empty()
+                : DrainMark.refusal(topic.name(), follows)
+                        .or(() ->
+                                MirrorTopicRules.ownershipError(broker.quorum().image(), topic, "write to it"));
     }
 
     private void append(
@@ -237,8 +243,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
             case Partitions.Lookup.View _ -> refuse(answer, Errors.INVALID_TOPIC_EXCEPTION, OffsetsTopic.READ_ONLY);
             // Decided by the metadata alone, so that a drain can tell from the topic's settings that this node refuses.
             case Partitions.Lookup.Led led
-            when drained(led.topic()).isPresent() ->
-                refuse(answer, Errors.INVALID_RECORD, drained(led.topic()).orElseThrow());
+            when linkRefusal(led.topic()).isPresent() ->
+                refuse(answer, Errors.INVALID_RECORD, linkRefusal(led.topic()).orElseThrow());
             // The topic was just opened for clients, and its replica has yet to apply that. Clients retry this error.
             case Partitions.Lookup.Led led
             when led.replica().isCopy() && !isCopy(led.topic()) -> refuse(answer, Errors.NOT_LEADER_OR_FOLLOWER, null);

@@ -1,7 +1,7 @@
 package io.barnabas.net.link.control;
 
-import io.barnabas.metadata.rules.FencedPlacement;
 import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.FencedPlacement;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.Link;
@@ -37,7 +37,9 @@ public final class LinkCalls {
     public static MetadataImage propose(Broker broker, MetadataCommand command) {
         CommandResult result;
         try {
-            result = broker.quorum().propose(FencedPlacement.complete(broker.quorum().image(), command)).join();
+            result = broker.quorum()
+                    .propose(FencedPlacement.complete(broker.quorum().image(), command))
+                    .join();
         } catch (CompletionException e) {
             throw LinkException.unavailable("the metadata quorum does not answer: " + Causes.message(e));
         }

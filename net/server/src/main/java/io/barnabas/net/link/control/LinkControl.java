@@ -11,6 +11,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.control.SelectionCheck.Selected;
 import io.barnabas.net.link.message.LinkChange;
@@ -130,7 +131,7 @@ public final class LinkControl {
         TopicSelection selection = SelectionCheck.selection(link.definition().topics());
         return link.mirrors().keySet().stream()
                 .flatMap(id -> image.topic(id).stream())
-                .filter(topic -> !topic.name().equals(SelectionCheck.SCHEMAS) && !selection.includes(topic.name()))
+                .filter(topic -> !topic.name().equals(TopicNames.SCHEMAS) && !selection.includes(topic.name()))
                 .sorted(Comparator.comparing(TopicInfo::name))
                 .toList();
     }

@@ -1,5 +1,7 @@
 package io.barnabas.net.link.control;
 
+import static io.barnabas.metadata.rules.image.TopicNames.SCHEMAS;
+
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -24,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks that a link's selection matches topics which its user may read, and which this cluster does not have otherwise. */
 final class SelectionCheck {
-
-    /** Every link mirrors the schemas, whatever its selection. */
-    static final String SCHEMAS = "_schemas";
 
     private final MetadataImage image;
     private final String name;

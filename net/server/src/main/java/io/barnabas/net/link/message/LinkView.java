@@ -27,6 +27,7 @@ public record LinkView(
         List<Topic> topics) {
 
     public static final String FAILED_OVER = "failed_over";
+    public static final String REVERSING = "reversing";
 
     /**
      * A mirror topic.
