@@ -48,9 +48,6 @@ final class RestoredSchemaIds {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
     private static final int REPLICAS = 3;
 
-    /** The number of ids that are skipped when nothing shows how many registrations the backup lacks. */
-    private static final int MARGIN = 1_000;
-
     private final Plan plan;
     private final Notes notes;
     private final NavigableMap<Integer, String> used;
@@ -98,9 +95,9 @@ final class RestoredSchemaIds {
             // Each missing record has given one id at most. A registry that comes alone may serve topics that are not
             // read here.
             missing = backup.gaps().stream()
-                            .mapToLong(gap -> gap.to() == Gap.UNKNOWN ? MARGIN : gap.to() - gap.from())
+                            .mapToLong(gap -> gap.to() == Gap.UNKNOWN ? SchemaIds.MARGIN : gap.to() - gap.from())
                             .sum()
-                    + (backup.isRebuilt() || plan.cluster().isEmpty() ? MARGIN : 0);
+                    + (backup.isRebuilt() || plan.cluster().isEmpty() ? SchemaIds.MARGIN : 0);
         }
         if (restored.isPresent()) {
             toReserve.putAll(source.highestAfter(missing));

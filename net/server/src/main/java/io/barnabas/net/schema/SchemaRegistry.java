@@ -1,5 +1,8 @@
 package io.barnabas.net.schema;
 
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.net.schema.rules.SchemaIds;
+import java.util.UUID;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.metadata.rules.access.Operation;
@@ -70,6 +73,9 @@ public final class SchemaRegistry {
             Thread.ofPlatform().daemon().name("schemas-", 0).factory());
 
     private volatile @Nullable RegistryApi api;
+
+    /** The link after whose failover this node has skipped ids, for when the fork offset is unknown. Guarded by the lock. */
+    private @Nullable UUID skippedFor;
 
     /** The result of one attempt to answer a request. */
     public sealed interface Outcome {
@@ -234,7 +240,7 @@ public final class SchemaRegistry {
             throws InterruptedException {
         writing.lockInterruptibly();
         try {
-            TopicView.Snapshot<RegistryImage> before = view.catchUp();
+            TopicView.Snapshot<RegistryImage> before = skipIdsAfterFailover(view.catchUp());
             RegistryApi.Response response = before.equals(read) ? decided : decide(before.state(), request);
             if (response.after().bytes() > Math.max(MAX_BYTES, before.state().bytes())
                     && !request.method().equals("DELETE")) {
@@ -250,6 +256,25 @@ public final class SchemaRegistry {
         } finally {
             writing.unlock();
         }
+    }
+
+    /**
+     * Skips ids before the first change after a failover. The source may have given ids that were not mirrored any more, and that
+     * mirrored records or running producers use.
+     */
+    private TopicView.Snapshot<RegistryImage> skipIdsAfterFailover(TopicView.Snapshot<RegistryImage> read)
+            throws InterruptedException, IOException {
+        for (Link link : broker.quorum().image().links().all()) {
+            boolean isFirstChange = link.mirror(read.topicId())
+                    .filter(mirror -> read.offset() <= mirror.forkOffset(0).orElse(Long.MAX_VALUE))
+                    .isPresent();
+            if (isFirstChange && !link.ownsTopics() && !link.id().equals(skippedFor)) {
+                append(read, SchemaIds.skipping(read.state()));
+                skippedFor = link.id();
+                return view.catchUp();
+            }
+        }
+        return read;
     }
 
     private void append(TopicView.Snapshot<RegistryImage> before, List<RegistryApi.Change> changes)

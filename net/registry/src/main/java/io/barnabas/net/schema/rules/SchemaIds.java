@@ -1,5 +1,7 @@
 package io.barnabas.net.schema.rules;
 
+import java.util.List;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * from giving an id to a second schema when the backup lacks the last registrations. Not thread-safe.
  */
 public final class SchemaIds {
+
+    /** The number of ids that are skipped when nothing shows how many registrations a copy of a registry lacks. */
+    public static final int MARGIN = 1_000;
 
     /**
      * How far above the highest known id a number in a record is still taken for an id. Any key or value that begins with a zero
@@ -107,6 +112,15 @@ public final class SchemaIds {
         Map<String, Integer> left = new TreeMap<>(ids);
         left.entrySet().removeIf(id -> id.getValue() <= highest.getOrDefault(id.getKey(), 0));
         return left;
+    }
+
+    /** Returns the records after which each context of a registry skips {@link #MARGIN} ids. */
+    public static List<RegistryApi.Change> skipping(RegistryImage image) {
+        return Stream.concat(Stream.of(Subject.DEFAULT_CONTEXT), image.contextsWithIds().stream())
+                .distinct()
+                .sorted()
+                .map(context -> reservation(context, plus(image.maxId(context), MARGIN)))
+                .toList();
     }
 
     /** Returns the record after which a context gives only ids above one. */
