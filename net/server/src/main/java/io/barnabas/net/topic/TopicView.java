@@ -1,5 +1,7 @@
 package io.barnabas.net.topic;
 
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.Truncation;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.DecompressionBudget;
@@ -71,6 +73,8 @@ public final class TopicView<S> {
     private @Nullable IOException failure;
     /** The last recovery of the partition before the snapshot was read. */
     private Optional<PartitionInfo.Recovery> recovery = Optional.empty();
+    /** The truncations that the whole log had undergone before the snapshot was read. */
+    private List<Truncation> truncations = List.of();
 
     /** Applies records to a state. */
     public interface Reducer<S> {
@@ -153,7 +157,16 @@ public final class TopicView<S> {
         // A recovery may have given the offsets that this node has read to other records.
         Optional<PartitionInfo.Recovery> recovered =
                 info.partitions().getFirst().recovery();
+        // So may a reverse, whose truncation the replicas carry out some time after the metadata have it.
+        List<Truncation> truncated = info.partitions().getFirst().truncations();
+        boolean isReversing = broker.quorum()
+                .image()
+                .links()
+                .owner(info.id())
+                .filter(link -> link.state() == Link.State.REVERSING)
+                .isPresent();
         boolean isStale = !info.id().equals(snapshot.topicId())
+                || !truncated.equals(truncations)
                 || !recovered.equals(recovery)
                 || TimeUnit.NANOSECONDS.toMillis(begunNs - readNs) > tombstonesMs / 2;
         Snapshot<S> beginning = new Snapshot<>(empty, info.id(), 0);
@@ -165,6 +178,7 @@ public final class TopicView<S> {
             snapshot = leads && leader.bounds().end() < read.offset() ? read(leader, beginning) : read;
             readNs = begunNs;
             recovery = recovered;
+            truncations = isReversing ? truncations : truncated;
             return null;
         } catch (IOException e) {
             local.filter(replica -> !leads).ifPresent(replica -> readFollower(replica, isStale ? beginning : snapshot));
