@@ -46,13 +46,15 @@ final class DynamicConfig {
 
     /**
      * Resolves a topic's settings, and limits its batches to what the links between nodes carry: the topic may have been
-     * configured under a larger {@code message.max.bytes}.
+     * configured under a larger {@code message.max.bytes}. A mirror topic takes batches up to that limit, since its source may
+     * keep some from before its own limit was lowered.
      */
     LogConfig log(TopicInfo topic) {
         LogConfig asked = TopicConfigs.resolve(topic.configs(), settings);
+        int largest = TopicConfigs.largestBatch(TopicConfigs.MESSAGE_MAX_BYTES.in(file));
+        boolean isMirror = image.links().owner(topic.id()).isPresent();
         return asked.with(StorageLayout.tiering(image, topic, asked.retention()))
-                .withMaxMessageBytes(Math.min(
-                        asked.maxMessageBytes(), TopicConfigs.largestBatch(TopicConfigs.MESSAGE_MAX_BYTES.in(file))));
+                .withMaxMessageBytes(isMirror ? largest : Math.min(asked.maxMessageBytes(), largest));
     }
 
     DynamicHostConfig host(ClusterStorage storage, TieredLogStarts starts) {
