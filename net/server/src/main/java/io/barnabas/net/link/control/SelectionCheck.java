@@ -51,7 +51,7 @@ final class SelectionCheck {
 
     static TopicSelection selection(List<String> topics) {
         try {
-            return new TopicSelection(topics);
+            return TopicSelection.ofLink(topics);
         } catch (PatternSyntaxException e) {
             throw LinkException.refused("'" + e.getPattern() + "' is not a regular expression: " + e.getDescription());
         }

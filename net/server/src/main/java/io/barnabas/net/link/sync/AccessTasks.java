@@ -89,7 +89,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                                 Kind.NOT_MIRRORED,
                                 "These users were created in this cluster, and keep their own passwords",
                                 user,
-                                "To mirror a user, delete it here with 'barnabas user delete NAME'."));
+                                "To mirror a user, delete it here with 'barnabas user remove NAME'."));
         for (String user : source.withoutKeys()) {
             reportWithoutKeys(user, here.containsKey(user), owned.contains(user), source, round.problems());
         }
@@ -110,7 +110,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                     "The source does not give passwords, so these users cannot log in here",
                     user,
                     (source.brought().isPresent() ? allow + ", or create" : "Create")
-                            + " them here with 'barnabas user create NAME'.");
+                            + " them here with 'barnabas user add NAME'.");
         }
     }
 
@@ -158,7 +158,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                                 Kind.NOT_MIRRORED,
                                 "This cluster had these ACLs before the link, so they stay if the source removes them",
                                 rule.toString(),
-                                "Remove an ACL here, and the link brings it again as its own.");
+                                "Remove an ACL here with 'barnabas acl remove', and the link brings it again as its own.");
             }
         });
         ItemPlan plan = ItemPlan.of(source, here, owned, untouched);
@@ -242,7 +242,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                                 Kind.NOT_MIRRORED,
                                 "These quotas were set in this cluster, and keep their own values",
                                 name,
-                                "To mirror a quota, remove it here."));
+                                "To mirror a quota, remove it here with 'barnabas quota unset'."));
     }
 
     private static Map<String, Double> validLimits(QuotaEntity entity, Map<String, Double> limits, Problems problems) {

@@ -1,5 +1,6 @@
 package io.barnabas.net.link.sync;
 
+import io.barnabas.net.config.LostTopic;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.FencedPlacement;
 import io.barnabas.metadata.rules.LinkCommand;
@@ -36,9 +37,6 @@ import org.apache.kafka.common.config.TopicConfig;
 
 /** The mirror topics of a link, changed by metadata commands. A topic that cannot be mirrored does not stop the others. */
 final class MirrorTopics implements TopicDestination {
-
-    /** The mark of the topics in which {@code link reverse} saves records. Each cluster has its own. */
-    private static final String LOST = "lost:";
 
     private final Standby standby;
     private final LinkSelection selection;
@@ -139,10 +137,8 @@ final class MirrorTopics implements TopicDestination {
         MetadataImage image = standby.image();
         Map<String, Value> settings = original.settings().orElse(Map.of());
         Value follows = settings.get(Link.FOLLOWS);
-        return (follows != null && follows.text().startsWith(LOST))
-                || image.topic(original.topic().name())
-                        .filter(own -> TopicConfigs.FOLLOWS.in(own.configs()).startsWith(LOST))
-                        .isPresent()
+        return (follows != null && LostTopic.originalOf(follows.text()).isPresent())
+                || LostTopic.originalOf(image, original.topic().name()).isPresent()
                 || CopiedTopics.origin(image.clusterId(), settings).isPresent();
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.net.mirror.rules;
 
+import java.util.Set;
 import io.barnabas.net.text.Spelling;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ public final class TopicSelection {
     private static final int MAX_STEPS = 1_000_000;
 
     private final Map<String, Predicate<String>> options = new LinkedHashMap<>();
+    private final Set<String> onlyByName;
 
     /**
      * Parses the values of {@code --topic}.
@@ -25,6 +27,16 @@ public final class TopicSelection {
      * @throws java.util.regex.PatternSyntaxException for an invalid expression
      */
     public TopicSelection(List<String> topics) {
+        this(topics, Set.of());
+    }
+
+    /** Returns the selection of a link, which has the index of Kafka's remote storage only if it names that topic. */
+    public static TopicSelection ofLink(List<String> topics) {
+        return new TopicSelection(topics, Set.of("__remote_log_metadata"));
+    }
+
+    private TopicSelection(List<String> topics, Set<String> onlyByName) {
+        this.onlyByName = onlyByName;
         topics.forEach(topic -> options.put(topic, isExpression(topic) ? matching(topic) : topic::equals));
     }
 
@@ -89,6 +101,9 @@ public final class TopicSelection {
 
     /** @throws TooComplexException when an expression backtracks too much on this name */
     public boolean includes(String topic) {
+        if (onlyByName.contains(topic)) {
+            return options.containsKey(topic);
+        }
         return options.isEmpty() || options.values().stream().anyMatch(option -> option.test(topic));
     }
 
