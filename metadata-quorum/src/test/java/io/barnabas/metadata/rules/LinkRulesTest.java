@@ -44,6 +44,22 @@ class LinkRulesTest {
     }
 
     @Test
+    void aLinkRemembersWhatItBringsAndBringsNothingAfterTheFailover() {
+        Link.Ref active = ref("paris");
+        LinkCommand.ItemChanges anna = LinkCommand.ItemChanges.ofUsers(
+                List.of(new MetadataCommand.UserChange("anna", "SCRAM-SHA-256", Optional.of("keys"))));
+        accept(new LinkCommand.MirrorItems(active, List.of("user:anna"), List.of(), anna));
+        assertThat(image.security().users()).containsOnlyKeys("anna");
+
+        accept(new LinkCommand.FailOverLink(active, Map.of(), 5));
+        assertThat(link("paris").items()).containsExactly("user:anna");
+        assertThat(refusal(new LinkCommand.MirrorItems(active, List.of(), List.of(), anna)))
+                .contains("changed or deleted meanwhile");
+        assertThat(refusal(new LinkCommand.MirrorItems(ref("paris"), List.of(), List.of(), anna)))
+                .contains("is failed over");
+    }
+
+    @Test
     void clientsChangeAllOfAMirrorTopicButWhatTheLinkOwns() {
         assertThat(orders().configs()).containsEntry("follows", "there/t1");
         assertThat(refusal(new MetadataCommand.AlterConfigs(ORDERS, Map.of(), List.of("follows"))))

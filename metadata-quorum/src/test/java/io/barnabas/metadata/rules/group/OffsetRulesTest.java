@@ -4,8 +4,14 @@ import static io.barnabas.metadata.rules.group.ClassicClient.bytes;
 import static io.barnabas.metadata.rules.group.ClassicClient.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.rules.LinkCommand;
+import io.barnabas.metadata.rules.MetadataRules;
+import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorTopic;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -425,5 +431,54 @@ class OffsetRulesTest {
                     .extracting(GroupRecord.CommittedOffset::topic)
                     .containsExactly("u");
         }
+    }
+
+    @Test
+    void aLinkSetsAndRemovesOffsetsOnlyWhileItIsActiveAndTheGroupIsEmpty() {
+        Link link = link();
+        shard.image(shard.image().withLink(link));
+        assertThat(shard.call(mirror(link, at("t", 0, 7, ""), at("t", 1, 8, ""))))
+                .isEqualTo(new GroupResponse.Done());
+        shard.call(mirror(link, at("t", 0, 3, ""), at("t", 1, -1, "")));
+        assertThat(offsets()).containsExactly(3L);
+        assertThat(error(mirror(link, at("u", 0, 9, "")))).isEqualTo(GroupError.FENCED_LEADER_EPOCH);
+
+        shard.image(shard.image().withLink(link.withState(Link.State.FAILED_OVER, 0, 9)));
+        assertThat(error(mirror(link, at("t", 0, 9, "")))).isEqualTo(GroupError.FENCED_LEADER_EPOCH);
+
+        shard.image(shard.image().withLink(link));
+        member(client());
+        assertThat(error(mirror(link, at("t", 0, 9, "")))).isEqualTo(GroupError.NON_EMPTY_GROUP);
+        assertThat(offsets()).containsExactly(3L);
+    }
+
+    @Test
+    void aLinkSetsAndRemovesTheStartOffsetsOfAShareGroup() {
+        Link link = link();
+        shard.image(shard.image().withLink(link));
+        shard.call(new GroupRequest.MirrorOffsets("g", link.id(), true, List.of(at("t", 0, 7, ""), at("t", 1, 8, ""))));
+        shard.call(new GroupRequest.MirrorOffsets("g", link.id(), true, List.of(at("t", 1, -1, ""))));
+
+        assertThat(shard.store().progress("g"))
+                .extracting(GroupRecord.ShareProgress::startOffset)
+                .containsExactly(7L);
+        assertThat(error(mirror(link, at("t", 0, 9, "")))).isEqualTo(GroupError.GROUP_ID_NOT_FOUND);
+    }
+
+    /** Returns an active link that mirrors the topic {@code t}. */
+    private Link link() {
+        Link.Definition definition =
+                new Link.Definition(new LinkSource("there", List.of("h:1"), Map.of()), List.of(), Optional.empty());
+        LinkCommand create = new LinkCommand.CreateLink(new UUID(5, 5), "paris", definition, 0);
+        return ((Outcome.Changed) MetadataRules.apply(shard.image(), create, 8))
+                .image()
+                .links()
+                .named("paris")
+                .orElseThrow()
+                .withMirror(topicId, new MirrorTopic("t1", 0, List.of()));
+    }
+
+    private static GroupRequest mirror(Link link, GroupRequest.OffsetToCommit... offsets) {
+        return new GroupRequest.MirrorOffsets("g", link.id(), false, List.of(offsets));
     }
 }

@@ -1,11 +1,9 @@
 package io.barnabas.net.schema;
 
-import io.barnabas.metadata.rules.image.Link;
-import io.barnabas.net.schema.rules.SchemaIds;
-import java.util.UUID;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
@@ -21,6 +19,7 @@ import io.barnabas.net.schema.rules.RegistryException;
 import io.barnabas.net.schema.rules.RegistryImage;
 import io.barnabas.net.schema.rules.Resolver;
 import io.barnabas.net.schema.rules.Rights;
+import io.barnabas.net.schema.rules.SchemaIds;
 import io.barnabas.net.security.access.Access;
 import io.barnabas.net.topic.InternalTopic;
 import io.barnabas.net.topic.TopicView;
@@ -28,6 +27,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;

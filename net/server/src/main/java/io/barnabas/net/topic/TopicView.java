@@ -1,7 +1,5 @@
 package io.barnabas.net.topic;
 
-import io.barnabas.metadata.rules.image.Link;
-import io.barnabas.metadata.rules.image.Truncation;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.DecompressionBudget;
@@ -12,8 +10,10 @@ import io.barnabas.log.rules.Pieces;
 import io.barnabas.log.rules.RecordStream;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.metadata.rules.image.Truncation;
 import io.barnabas.net.Causes;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.Broker;

@@ -1,6 +1,5 @@
 package io.barnabas.net.link.sync;
 
-import io.barnabas.net.config.LostTopic;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.FencedPlacement;
 import io.barnabas.metadata.rules.LinkCommand;
@@ -9,6 +8,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
+import io.barnabas.net.config.LostTopic;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.mirror.CopiedTopics;
 import io.barnabas.net.mirror.TopicDestination;

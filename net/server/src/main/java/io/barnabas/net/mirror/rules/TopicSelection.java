@@ -1,11 +1,11 @@
 package io.barnabas.net.mirror.rules;
 
-import java.util.Set;
 import io.barnabas.net.text.Spelling;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
