@@ -28,6 +28,8 @@ public record LinkProblem(Kind kind, String text, String advice) {
         WRITE_FAILED,
         /** A mirror partition has no leader, or its leader does not answer. */
         NO_LEADER,
+        /** A reverse waits, and tries again by itself. */
+        REVERSE_BLOCKED,
         /** The source cannot give something, such as passwords. This is a note: the link works. */
         NOT_MIRRORED,
         @JsonEnumDefaultValue

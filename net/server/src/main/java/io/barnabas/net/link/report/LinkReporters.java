@@ -1,5 +1,6 @@
 package io.barnabas.net.link.report;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -8,14 +9,15 @@ import java.util.function.Function;
 public final class LinkReporters {
 
     private volatile Function<String, List<PartitionReport>> partitions = _ -> List.of();
-    private volatile Function<String, Optional<SyncReport>> sync = _ -> Optional.empty();
+    private final List<Function<String, Optional<SyncReport>>> syncs = new CopyOnWriteArrayList<>();
 
     public void reportPartitionsWith(Function<String, List<PartitionReport>> reporter) {
         partitions = reporter;
     }
 
+    /** Adds a service of the quorum's leader. At most one of them works for a link, depending on its state. */
     public void reportSyncWith(Function<String, Optional<SyncReport>> reporter) {
-        sync = reporter;
+        syncs.add(reporter);
     }
 
     /** Returns the partitions of a link that this node fetches. */
@@ -23,8 +25,8 @@ public final class LinkReporters {
         return partitions.apply(link);
     }
 
-    /** Returns the synchronizer's report; empty unless this node synchronizes the link. */
+    /** Returns the report on all but records; empty unless this node synchronizes or reverses the link. */
     public Optional<SyncReport> sync(String link) {
-        return sync.apply(link);
+        return syncs.stream().flatMap(reporter -> reporter.apply(link).stream()).findFirst();
     }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.net.link.reverse;
 
+import io.barnabas.net.link.report.LinkProblem;
+import io.barnabas.net.link.report.SyncReport;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.Causes;
@@ -36,6 +38,7 @@ public final class Reverser implements AutoCloseable {
 
     public Reverser(Broker broker) {
         this.broker = broker;
+        broker.linkReporters().reportSyncWith(this::report);
         var _ = timer.scheduleWithFixedDelay(this::check, 0, CHECK_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -68,6 +71,22 @@ public final class Reverser implements AutoCloseable {
                 run.meter.savedBytes().sum(),
                 Optional.ofNullable(run.obstacle).stream().toList(),
                 List.of());
+    }
+
+    /** Tells the status of a link what its reverse waits for. */
+    private Optional<SyncReport> report(String name) {
+        return broker.quorum()
+                .image()
+                .links()
+                .named(name)
+                .filter(link -> link.state() == Link.State.REVERSING)
+                .map(link -> runs.get(link.id()))
+                .map(run -> run.obstacle)
+                .map(obstacle -> new LinkProblem(
+                        LinkProblem.Kind.REVERSE_BLOCKED,
+                        "The reverse waits: " + obstacle + (obstacle.endsWith(".") ? "" : "."),
+                        "It continues by itself when the cause is gone."))
+                .map(problem -> new SyncReport(Map.of(), List.of(problem)));
     }
 
     /** The attempts for one link. */

@@ -38,7 +38,7 @@ public final class LinkStatusRule {
     private static final LinkProblem NO_LEADER = new LinkProblem(
             LinkProblem.Kind.NO_LEADER,
             "Mirror partitions have no leader in this cluster, or their leader does not answer.",
-            "If this lasts, 'barnabas status' says why");
+            "If this lasts, 'barnabas status' says why.");
 
     private record Key(UUID topicId, int partition) {}
 

@@ -204,6 +204,18 @@ class LinkStatusRuleTest {
     }
 
     @Test
+    void aReversingLinkHasNoLagAndShowsWhatItWaitsFor() {
+        LinkLayout link = link(State.REVERSING, 2, checkpoint());
+        LinkProblem waits = new LinkProblem(LinkProblem.Kind.REVERSE_BLOCKED, "The reverse waits.", "");
+        LinkStatus blocked = LinkStatusRule.status(link, Map.of(1, node(sync(waits))), NOW + 1_000);
+
+        assertThat(LinkStatusRule.status(link, HEALTHY, NOW).condition()).isEqualTo(Condition.STOPPED);
+        assertThat(blocked.condition()).isEqualTo(Condition.TROUBLED);
+        assertThat(blocked.lagMs()).isNull();
+        assertThat(blocked.problems()).extracting(LinkStatus.Problem::text).containsExactly(waits.text());
+    }
+
+    @Test
     void aPausedLinkWarnsAndOneThatHasFailedOverShowsItsForkOffsets() {
         LinkStatus paused = LinkStatusRule.status(link(State.PAUSED, 2, NONE), HEALTHY, NOW);
         LinkStatus ended = LinkStatusRule.status(link(State.FAILED_OVER, 2, checkpoint()), Map.of(), NOW + 1_000);
