@@ -1,5 +1,6 @@
 package io.barnabas.net.http;
 
+import io.barnabas.net.link.failover.rules.FailoverReport;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -24,7 +25,7 @@ final class LinksPage implements Page {
     private final Broker broker;
     private final Questions questions;
 
-    private record Order(@Nullable String action, @Nullable String name, boolean dryRun) {}
+    private record Order(@Nullable String action, @Nullable String name, boolean dryRun, boolean yes) {}
 
     LinksPage(Broker broker) {
         this.broker = broker;
@@ -50,6 +51,11 @@ final class LinksPage implements Page {
         if (answer.error() != null) {
             throw new RefusedException(answer.retriable() ? 503 : 409, answer.error());
         }
+        if (request.action() == Action.FAIL_OVER
+                && !request.body(FailoverOrder.class).isDryRun()
+                && answer.get(FailoverReport.class).outcome() == FailoverReport.Outcome.DRY_RUN) {
+            throw new RefusedException(409, "nothing was changed: the source answers, and that was not confirmed");
+        }
         return Reply.json(answer.get(JsonNode.class).toString());
     }
 
@@ -73,7 +79,7 @@ final class LinksPage implements Page {
             case "pause" -> LinkRequest.of(Action.PAUSE, name);
             case "resume" -> LinkRequest.of(Action.RESUME, name);
             case "failover" ->
-                LinkRequest.of(Action.FAIL_OVER, name, new FailoverOrder(order.dryRun(), !order.dryRun()));
+                LinkRequest.of(Action.FAIL_OVER, name, new FailoverOrder(order.dryRun(), order.yes()));
             default -> throw new RefusedException(400, "the action must be pause, resume or failover");
         };
     }
@@ -81,7 +87,7 @@ final class LinksPage implements Page {
     private static Order order(PageRequest visit) throws RefusedException, IOException {
         try {
             Order order = ReportJson.read(new String(visit.body(), StandardCharsets.UTF_8), Order.class);
-            return order == null ? new Order(null, null, false) : order;
+            return order == null ? new Order(null, null, false, false) : order;
         } catch (JsonProcessingException e) {
             throw new RefusedException(400, "the order cannot be read: " + e.getOriginalMessage());
         }

@@ -96,7 +96,8 @@ async function failOver(link, onDone) {
     words: words('failover', link),
     typed: link.name,
     label: 'Fail over',
-    run: () => post(LINKS, order).then(onDone)
+    // If the source returns while the question is open, the nodes refuse.
+    run: () => post(LINKS, { ...order, yes: Boolean(rehearsal.sourceAnswers) }).then(onDone)
   })
 }
 
