@@ -94,6 +94,20 @@ final class Operator {
                 .readTree(out.toString());
     }
 
+    /** Types a line that must succeed, and that may send its output to a file or take its input from it. */
+    void redirected(String line, Path file) throws IOException {
+        List<String> words = ShellWords.commands(line).getFirst();
+        StringWriter out = new StringWriter();
+        StringWriter text = new StringWriter();
+        try (InputStream in = line.contains(" < ") ? Files.newInputStream(file) : new Agreement(text)) {
+            Result result = barnabas(words.subList(1, words.size()), in, out, text);
+            assertThat(result.exit()).as("%s: %s", line, result.text()).isZero();
+        }
+        if (line.contains(" > ")) {
+            Files.writeString(file, out.toString());
+        }
+    }
+
     /** Types a line that must fail. */
     Result refused(String line) throws IOException {
         Result result = type(1, line);
@@ -150,6 +164,10 @@ final class Operator {
 
     /** Returns the exit code with the text of the standard error. */
     private Result barnabas(List<String> arguments, StringWriter out, StringWriter text) {
+        return barnabas(arguments, new Agreement(text), out, text);
+    }
+
+    private Result barnabas(List<String> arguments, InputStream in, StringWriter out, StringWriter text) {
         String[] words = arguments.toArray(String[]::new);
         CommandLine commandLine = Barnabas.commandLine(words)
                 .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
@@ -160,7 +178,7 @@ final class Operator {
                         ? machines.bootstrap()
                         : null);
         InputStream before = System.in;
-        System.setIn(new Agreement(text));
+        System.setIn(in);
         try {
             return new Result(commandLine.execute(words), text.toString());
         } finally {

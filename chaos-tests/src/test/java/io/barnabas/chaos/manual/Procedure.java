@@ -17,12 +17,16 @@ import java.util.List;
 final class Procedure {
 
     private static final String COMMAND_IN_STEP = " ".repeat(7);
+    private static final String FENCE_IN_STEP = " ".repeat(3) + "```";
     private static final String COMMAND = " ".repeat(4);
 
     private final Deque<Step> steps = new ArrayDeque<>();
     private final List<String> otherCommands = new ArrayList<>();
 
-    private record Step(String firstLine, List<String> commands) {}
+    private boolean isInOutput;
+
+    /** @param output the lines of the step's fenced blocks, which show what its commands print */
+    record Step(String firstLine, List<String> commands, List<String> output) {}
 
     private Procedure() {}
 
@@ -40,8 +44,12 @@ final class Procedure {
 
     private void read(String line) {
         String number = (steps.size() + 1) + ". ";
-        if (line.startsWith(number)) {
-            steps.add(new Step(line.substring(number.length()), new ArrayList<>()));
+        if (line.startsWith(FENCE_IN_STEP)) {
+            isInOutput = !isInOutput;
+        } else if (isInOutput) {
+            steps.getLast().output().add(line.strip());
+        } else if (line.startsWith(number)) {
+            steps.add(new Step(line.substring(number.length()), new ArrayList<>(), new ArrayList<>()));
         } else if (line.startsWith(COMMAND_IN_STEP)) {
             steps.getLast().commands().add(line.strip());
         } else if (line.startsWith(COMMAND)) {
@@ -51,20 +59,21 @@ final class Procedure {
 
     /** Takes the next step, and returns its commands. */
     List<String> commands(String beginning) {
-        List<String> commands = next(beginning);
+        List<String> commands = step(beginning).commands();
         assertThat(commands).as("commands of '%s'", beginning).isNotEmpty();
         return commands;
     }
 
     /** Takes the next step, which has no commands: the test performs it directly. */
     void byHand(String beginning) {
-        assertThat(next(beginning)).as("commands of '%s'", beginning).isEmpty();
+        assertThat(step(beginning).commands()).as("commands of '%s'", beginning).isEmpty();
     }
 
-    private List<String> next(String beginning) {
+    /** Takes the next step. */
+    Step step(String beginning) {
         Step step = steps.remove();
         assertThat(step.firstLine()).startsWith(beginning);
-        return step.commands();
+        return step;
     }
 
     /** Returns the commands that the section shows outside of its steps. */

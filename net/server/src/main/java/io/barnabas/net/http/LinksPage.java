@@ -1,12 +1,12 @@
 package io.barnabas.net.http;
 
-import io.barnabas.net.link.failover.rules.FailoverReport;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.client.ReportJson;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.failover.rules.FailoverOrder;
+import io.barnabas.net.link.failover.rules.FailoverReport;
 import io.barnabas.net.link.message.LinkAnswer;
 import io.barnabas.net.link.message.LinkMessages;
 import io.barnabas.net.link.message.LinkRequest;
@@ -78,8 +78,7 @@ final class LinksPage implements Page {
         return switch (String.valueOf(order.action())) {
             case "pause" -> LinkRequest.of(Action.PAUSE, name);
             case "resume" -> LinkRequest.of(Action.RESUME, name);
-            case "failover" ->
-                LinkRequest.of(Action.FAIL_OVER, name, new FailoverOrder(order.dryRun(), order.yes()));
+            case "failover" -> LinkRequest.of(Action.FAIL_OVER, name, new FailoverOrder(order.dryRun(), order.yes()));
             default -> throw new RefusedException(400, "the action must be pause, resume or failover");
         };
     }

@@ -1,8 +1,8 @@
 package io.barnabas.net.link.report;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /** The services of this node that report on links. Each gets the name of a link, and must not block. */

@@ -1,13 +1,13 @@
 package io.barnabas.net.link.reverse;
 
-import io.barnabas.net.link.report.LinkProblem;
-import io.barnabas.net.link.report.SyncReport;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.Causes;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.message.ReverseMessages.Progress;
 import io.barnabas.net.link.message.ReverseMessages.Stage;
+import io.barnabas.net.link.report.LinkProblem;
+import io.barnabas.net.link.report.SyncReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
