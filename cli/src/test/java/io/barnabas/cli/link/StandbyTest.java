@@ -151,6 +151,25 @@ class StandbyTest {
                         .contains(topics));
     }
 
+    @Test
+    void topicsGroupsSchemasAndAccessFollowTheSource() throws Exception {
+        SynchronizationSteps steps = new SynchronizationSteps(SOURCE, STANDBY, directory);
+        Path login = addUser("syncer", SynchronizationSteps.PASSWORD);
+        addUser("sync-anna", SynchronizationSteps.PASSWORD);
+        addUser(SynchronizationSteps.AUTHOR, SynchronizationSteps.PASSWORD);
+        try {
+            steps.fillSource();
+            STANDBY.succeed("link create sync --from " + SOURCE.secureAddress() + " --source-config " + login
+                    + " --topic ^sync-");
+            steps.checkFirstRound();
+            steps.checkChanges();
+            steps.checkMissingRights();
+            steps.checkFailoverAndWayBack();
+        } finally {
+            steps.cleanUp();
+        }
+    }
+
     /** Gives a user of the source a password, and returns the file for {@code --source-config}. */
     private Path addUser(String user, String password) throws Exception {
         SOURCE.admin()
