@@ -3,9 +3,9 @@ package io.barnabas.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.cli.secure.ClientSettings;
-import io.barnabas.cli.Run;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.cli.Run;
+import io.barnabas.cli.secure.ClientSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +54,8 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
         for (TopicPartition partition : List.of(ORDERS, AGAIN, GONE)) {
             source.write(partition, 0, 5);
         }
-        // The source keeps a record that its settings refuse by now: too large, too old, without a key and without a schema.
+        // The source keeps a record that its settings refuse by now: too large, too old, without a key and without a
+        // schema.
         try (var producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", source.bootstrap()), new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>(STRICT.topic(), 0, 1_000L, null, "x".repeat(5_000)))
@@ -97,7 +98,8 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
         assertThat(standby.succeed("acl list --user sync-anna")).containsIgnoringCase("read");
         assertThat(standby.succeed("acl list --user sync-admin")).doesNotContainIgnoringCase("deny");
         assertThat(status()).contains("would lock out an administrator", "User:sync-admin may not ALTER");
-        assertThat(runAs(AUTHOR, standby, "schema register sync-second " + schema("long")).err())
+        assertThat(runAs(AUTHOR, standby, "schema register sync-second " + schema("long"))
+                        .err())
                 .contains("read-only", "link failover sync");
         checkLogin();
     }
@@ -112,7 +114,8 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
         Path login = Files.writeString(
                 directory.resolve("login.properties"),
                 ClientSettings.of(cluster.secureAddress(), cluster.authority(), user, PASSWORD));
-        return Run.of((line + " --bootstrap-server " + cluster.secureAddress() + " --client-config " + login).split(" "));
+        return Run.of(
+                (line + " --bootstrap-server " + cluster.secureAddress() + " --client-config " + login).split(" "));
     }
 
     void checkChanges() throws Exception {

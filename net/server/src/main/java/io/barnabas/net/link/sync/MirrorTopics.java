@@ -1,7 +1,6 @@
 package io.barnabas.net.link.sync;
 
 import io.barnabas.metadata.rules.CommandResult;
-import io.barnabas.metadata.rules.FencedPlacement;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Link;
@@ -156,7 +155,7 @@ final class MirrorTopics implements TopicDestination {
                 CopySettings.of(original.settings().orElseGet(() -> keepingAllRecords(name)), defaults, replicas)
                         .changes(defaults),
                 overrides);
-        MetadataCommand create = new MetadataCommand.CreateTopic(
+        MetadataCommand.CreateTopic create = new MetadataCommand.CreateTopic(
                 // With the id of a topic that exists, the link adopts it if it is a copy of the same original.
                 image.topic(name).map(TopicInfo::id).orElseGet(UUID::randomUUID),
                 name,
@@ -165,10 +164,7 @@ final class MirrorTopics implements TopicDestination {
                 List.of(),
                 overrides);
         return new LinkCommand.AddMirrorTopic(
-                standby.ref(),
-                (MetadataCommand.CreateTopic) FencedPlacement.complete(image, create),
-                original.origin().topicId().orElse(""),
-                false);
+                standby.ref(), create, original.origin().topicId().orElse(""), false);
     }
 
     /** Returns the settings for a topic whose own are unknown. */
@@ -204,13 +200,10 @@ final class MirrorTopics implements TopicDestination {
 
     @Override
     public void addPartitions(Map<String, Integer> counts) {
-        await(ofMirrors(counts.keySet(), topic -> {
-            int total = counts.getOrDefault(topic.name(), 0);
-            MetadataCommand.CreatePartitions placed = (MetadataCommand.CreatePartitions) FencedPlacement.complete(
-                    standby.image(), new MetadataCommand.CreatePartitions(topic.name(), total, List.of()));
-            return standby.propose(new LinkCommand.UpdateMirrorTopic(
-                    standby.ref(), topic.id(), total, Map.of(), List.of(), placed.assignments()));
-        }));
+        await(ofMirrors(
+                counts.keySet(),
+                topic -> standby.propose(new LinkCommand.UpdateMirrorTopic(
+                        standby.ref(), topic.id(), counts.getOrDefault(topic.name(), 0), Map.of(), List.of()))));
     }
 
     @Override

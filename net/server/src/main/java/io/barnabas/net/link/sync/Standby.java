@@ -1,6 +1,7 @@
 package io.barnabas.net.link.sync;
 
 import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.FencedPlacement;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataRules;
@@ -72,8 +73,9 @@ record Standby(Broker broker, Link.Ref ref) {
     }
 
     /** Proposes a command, unless this node's image refuses it: a lasting conflict must not fill the metadata log. */
-    CompletableFuture<CommandResult> propose(MetadataCommand command) {
+    CompletableFuture<CommandResult> propose(MetadataCommand asked) {
         MetadataImage image = image();
+        MetadataCommand command = FencedPlacement.complete(image, asked);
         return MetadataRules.apply(image, command, image.index() + 1) instanceof Outcome.Refused refused
                 ? CompletableFuture.completedFuture(new CommandResult.Refused(refused.reason(), refused.message()))
                 : broker.quorum().propose(command);
