@@ -21,6 +21,7 @@ import picocli.CommandLine.Command;
             BenchQueueCommand.class,
             BenchLimitCommand.class,
             BenchCompareCommand.class,
+            BenchLinkCommand.class,
             BenchCommitsCommand.class,
             BenchRebalanceCommand.class,
             BenchCoordinatorCommand.class

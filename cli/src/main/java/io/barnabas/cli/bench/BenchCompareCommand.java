@@ -145,16 +145,8 @@ final class BenchCompareCommand implements Runnable {
             description = "Measure the floor for at most this time in each workload; 0 leaves it out, as --tls does.")
     private int floorSeconds = Integer.MAX_VALUE;
 
-    @Option(
-            names = "--work",
-            paramLabel = "DIR",
-            description = "Where Kafka's jars and the nodes' data are kept, on the disk to measure"
-                    + " (default: barnabas in $XDG_CACHE_HOME, else in ~/.cache).")
-    private Path work = Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-            .filter(home -> !home.isEmpty())
-            .map(Path::of)
-            .orElseGet(() -> Path.of(System.getProperty("user.home"), ".cache"))
-            .resolve("barnabas");
+    @Mixin
+    private WorkDirectory work;
 
     @Option(
             names = "--earlier",
@@ -291,7 +283,7 @@ final class BenchCompareCommand implements Runnable {
         if (floorSeconds > 0 && !tls) {
             systems.add(new FloorSystem(Duration.ofSeconds(floorSeconds)));
         }
-        Path directory = directory();
+        Path directory = work.forRun();
         CompareRun.Settings settings =
                 new CompareRun.Settings(rounds, planned, firstWarmUp(), directory, port, keep, limit, shown());
         Comparison comparison = new CompareRun(
@@ -313,16 +305,8 @@ final class BenchCompareCommand implements Runnable {
     }
 
     private ComparedSystem kafka() {
-        Path libraries = KafkaJars.fetch(work, kafkaVersion);
+        Path libraries = KafkaJars.fetch(work.path(), kafkaVersion);
         return new KafkaSystem(kafkaVersion, libraries, List.of(kafkaJava.split(" +")), kafkaConfig, tls);
-    }
-
-    private Path directory() {
-        try {
-            return Files.createTempDirectory(Files.createDirectories(work), "compare-");
-        } catch (IOException e) {
-            throw new CommandFailedException("cannot make a directory in " + work + ": " + Failures.line(e), e);
-        }
     }
 
     private Map<String, String> shown() {

@@ -10,10 +10,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 
-/** Fetches Apache Kafka from Maven Central, once for each version. */
+/** Fetches Apache Kafka and its MirrorMaker from Maven Central, once for each version. */
 public final class KafkaJars {
-
-    private static final String POM = "kafka-broker.xml";
 
     private KafkaJars() {}
 
@@ -23,7 +21,15 @@ public final class KafkaJars {
      * @param cache the directory where the jars of all versions are kept
      */
     public static Path fetch(Path cache, String version) {
-        Path home = cache.resolve("kafka-" + version);
+        return fetch(cache.resolve("kafka-" + version), "kafka-broker.xml", version);
+    }
+
+    /** Returns the directory of the jars of MirrorMaker 2, and fetches them when they are missing. */
+    public static Path fetchMirrorMaker(Path cache, String version) {
+        return fetch(cache.resolve("mirrormaker-" + version), "mirrormaker.xml", version);
+    }
+
+    private static Path fetch(Path home, String pomName, String version) {
         Path libraries = home.resolve("lib");
         Path complete = home.resolve("complete");
         if (Files.exists(complete)) {
@@ -32,7 +38,7 @@ public final class KafkaJars {
         Path log = home.resolve("maven.log");
         try {
             Files.createDirectories(libraries);
-            try (InputStream pom = Objects.requireNonNull(KafkaJars.class.getResourceAsStream(POM))) {
+            try (InputStream pom = Objects.requireNonNull(KafkaJars.class.getResourceAsStream(pomName))) {
                 Files.copy(pom, home.resolve("pom.xml"), StandardCopyOption.REPLACE_EXISTING);
             }
             int code = maven(home, version, libraries, log).waitFor();
