@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
             LinkUpdateCommand.class,
             LinkPauseCommand.class,
             LinkResumeCommand.class,
+            LinkClearGapsCommand.class,
             LinkDeleteCommand.class
         })
 public final class LinkCommands {}

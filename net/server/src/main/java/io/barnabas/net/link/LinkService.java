@@ -100,6 +100,7 @@ public final class LinkService implements AutoCloseable {
             case TRUNCATION_POINT ->
                 new ReverseRequests(broker).point(request.body(ReverseMessages.PointQuestion.class));
             case FORGET_FORK_OFFSETS -> new ReverseRequests(broker).forgetForkOffsets(request.body(UUID.class));
+            case CLEAR_GAPS -> control.clearGaps(name);
             case DELETE -> control.delete(request.body(UUID.class));
             case PROBE -> SourceCheck.probe(name, request.body(LinkSpec.class));
         };

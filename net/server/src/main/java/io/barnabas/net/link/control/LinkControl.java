@@ -85,6 +85,12 @@ public final class LinkControl {
         return LinkViews.brief(image, LinkCalls.named(image, name));
     }
 
+    public LinkView clearGaps(String name) {
+        Link link = LinkCalls.named(broker.quorum().image(), name);
+        MetadataImage image = LinkCalls.propose(broker, new LinkCommand.ClearMirrorGaps(link.ref()));
+        return LinkViews.brief(image, LinkCalls.named(image, name));
+    }
+
     /** Deletes the link of that id, unless it is gone already. */
     public LinkView.All delete(UUID id) {
         // A new leader of the quorum may not have applied the link's creation yet.

@@ -28,6 +28,8 @@ public record LinkRequest(Action action, String name, JsonNode body) {
         PAUSE(true, false),
         /** No body; {@link LinkView}. */
         RESUME(true, false),
+        /** No body; {@link LinkView}. */
+        CLEAR_GAPS(true, false),
         /** {@code FailoverOrder}; {@code FailoverReport}. */
         FAIL_OVER(true, false),
         /** {@code DrainOrder}; {@code DrainProgress}. */
