@@ -15,6 +15,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.TopicPartition;
+import java.util.Map;
+import java.time.Duration;
+import static org.awaitility.Awaitility.await;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -168,6 +176,60 @@ class StandbyTest {
         } finally {
             steps.cleanUp();
         }
+    }
+
+    @Test
+    void gapsAndReplacedTopicsAreReportedWhileOtherPartitionsGoOn() throws Exception {
+        TopicPartition expiring = new TopicPartition("fetched-expiring", 0);
+        TopicPartition large = new TopicPartition("fetched-expiring", 1);
+        TopicPartition replaced = new TopicPartition("fetched-replaced", 0);
+        SOURCE.create(expiring.topic(), 2);
+        SOURCE.create(replaced.topic(), 1);
+        SOURCE.write(expiring, 0, 10);
+        SOURCE.write(large, 0, 500);
+        SOURCE.write(replaced, 0, 2);
+        AlterConfigOp lower = new AlterConfigOp(new ConfigEntry("max.message.bytes", "1000"), AlterConfigOp.OpType.SET);
+        SOURCE.admin()
+                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, large.topic()), List.of(lower)))
+                .all()
+                .get();
+        STANDBY.succeed("link create fetched --from " + SOURCE.bootstrap() + " --topic ^fetched-");
+        List.of(expiring, large, replaced).forEach(StandbyTest::awaitSameRecords);
+
+        STANDBY.succeed("link pause fetched");
+        await().atMost(Duration.ofMinutes(2)).until(() -> {
+            // Each node stops when it has applied the pause.
+            return Thread.getAllStackTraces().keySet().stream()
+                    .noneMatch(thread -> thread.getName().startsWith("link-fetched-"));
+        });
+        SOURCE.write(expiring, 10, 30);
+        SOURCE.admin()
+                .deleteRecords(Map.of(expiring, RecordsToDelete.beforeOffset(25)))
+                .all()
+                .get();
+        SOURCE.admin().deleteTopics(List.of(replaced.topic())).all().get();
+        SOURCE.create(replaced.topic(), 1);
+        SOURCE.write(replaced, 10, 15);
+        STANDBY.succeed("link resume fetched");
+
+        awaitSameRecords(expiring);
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(STANDBY.run("link status fetched --output json").out())
+                        .contains("offsets 10 to 24 of fetched-expiring:0", "created it again"));
+        assertThat(STANDBY.read(replaced)).containsExactly("0=0", "1=1");
+        STANDBY.succeed("link clear-gaps fetched");
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(STANDBY.run("link status fetched --output json").out())
+                        .contains("fetched-expiring")
+                        .doesNotContain("offsets 10 to 24"));
+        STANDBY.succeed("link delete fetched --yes");
+    }
+
+    private static void awaitSameRecords(TopicPartition partition) {
+        List<String> original = SOURCE.read(partition);
+        await().atMost(Duration.ofMinutes(2))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(STANDBY.read(partition)).isEqualTo(original));
     }
 
     /** Gives a user of the source a password, and returns the file for {@code --source-config}. */

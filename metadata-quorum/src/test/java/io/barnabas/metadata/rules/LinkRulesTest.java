@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.Truncation;
@@ -71,6 +72,27 @@ class LinkRulesTest {
         accept(new LinkCommand.UpdateMirrorTopic(ref("paris"), orders().id(), 3, Map.of(), List.of("a", "follows")));
         assertThat(orders().partitions()).hasSize(3);
         assertThat(orders().configs()).isEqualTo(Map.of("follows", "there/t1"));
+    }
+
+    @Test
+    void gapsAreJoinedWhenTheyTouchOrAreTooManyAndStayUntilTheyAreCleared() {
+        UUID id = orders().id();
+        for (long from : List.of(10L, 10L, 15L, 30L, 40L, 50L, 60L)) {
+            accept(new LinkCommand.RecordMirrorGap(ref("paris"), id, gap(1, from, from + 5)));
+        }
+        accept(new LinkCommand.RecordMirrorGap(ref("paris"), id, gap(0, 12, 13)));
+        assertThat(refusal(new LinkCommand.RecordMirrorGap(ref("paris"), id, gap(2, 0, 1)))).contains("no such partition");
+        accept(new LinkCommand.UpdateMirrorTopic(ref("paris"), id, 3, Map.of(), List.of()));
+        accept(new LinkCommand.FailOverLink(ref("paris"), Map.of(), 5));
+
+        assertThat(link("paris").mirror(id).orElseThrow().gaps())
+                .containsExactly(gap(0, 12, 13), gap(1, 10, 35), gap(1, 40, 45), gap(1, 50, 55), gap(1, 60, 65));
+        accept(new LinkCommand.ClearMirrorGaps(ref("paris")));
+        assertThat(link("paris").mirror(id).orElseThrow().gaps()).isEmpty();
+    }
+
+    private static MirrorGap gap(int partition, long from, long to) {
+        return new MirrorGap(partition, MirrorGap.Cause.RETENTION, from, to);
     }
 
     @Test

@@ -136,7 +136,8 @@ public final class KafkaConnection implements Closeable {
         return client.throttleDelayMs(node, Time.SYSTEM.milliseconds()) > 0;
     }
 
-    private void awaitTurn() throws IOException {
+    /** Waits until a request can be sent without delay. */
+    public void awaitTurn() throws IOException {
         while (!client.isReady(node, Time.SYSTEM.milliseconds())) {
             if (client.connectionFailed(node)) {
                 throw disconnected();

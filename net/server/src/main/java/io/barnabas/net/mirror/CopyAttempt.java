@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
@@ -77,6 +78,7 @@ final class CopyAttempt {
 
     private final MirrorPartition partition;
     private final MirrorPartition.Route route;
+    private final AtomicLong heldBytes = new AtomicLong();
     private Phase phase = Phase.NEW;
     private long activeNs;
     private CompletableFuture<?> awaited = CompletableFuture.completedFuture(null);
@@ -125,8 +127,12 @@ final class CopyAttempt {
         partition.failed(this, problem);
     }
 
-    /** Goes on with the steps that need only the destination; returns whether the source can be asked. */
-    boolean isReady() {
+    /**
+     * Goes on with the steps that need only the destination; returns whether the source can be asked.
+     *
+     * @param limit the size of a response. A partition whose disk is slow holds no more, which leaves memory for the others.
+     */
+    boolean isReady(int limit) {
         if (phase == Phase.NEW) {
             phase = Phase.READING_TAIL;
             awaited = partition.destination().tail();
@@ -143,7 +149,7 @@ final class CopyAttempt {
             awaited = CompletableFuture.completedFuture(null);
             phase = Phase.LISTING_OFFSETS;
         }
-        return !partition.isBackedUp();
+        return heldBytes.get() < limit && !partition.isBackedUp();
     }
 
     /** Whether a fetch that waits for new records of other partitions would hold this one up. */
@@ -361,9 +367,13 @@ final class CopyAttempt {
             released.run();
             return;
         }
+        heldBytes.addAndGet(bytes);
         partition
                 .destination()
-                .append(piece.batches(), released)
+                .append(piece.batches(), () -> {
+                    heldBytes.addAndGet(-bytes);
+                    released.run();
+                })
                 .whenComplete((_, error) -> partition.appended(this, bytes, end, epoch, error));
     }
 }

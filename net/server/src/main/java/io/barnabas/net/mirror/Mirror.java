@@ -124,7 +124,11 @@ public final class Mirror implements AutoCloseable {
             }
         }
         metadataProblem = failure;
-        return assign(wanted, response, failure);
+        try {
+            return assign(wanted, response, failure);
+        } catch (RuntimeException e) {
+            return assign(wanted, null, new MirrorProblem(Kind.SOURCE_ERROR, "its metadata cannot be used: " + e, e));
+        }
     }
 
     private synchronized boolean assign(

@@ -137,7 +137,7 @@ final class SourceFetcher {
         boolean isInAHurry = false;
         long nowNs = System.nanoTime();
         for (CopyAttempt attempt : attempts) {
-            boolean isReady = attempt.isReady();
+            boolean isReady = attempt.isReady(limit);
             if (isReady) {
                 (attempt.needsOffsets() ? unlisted : ready).add(attempt);
             }
@@ -173,8 +173,9 @@ final class SourceFetcher {
         if (leader.isThrottled()) {
             append();
         }
-        leader.send(request(attempts, waitMs));
+        leader.awaitTurn();
         long sentNs = System.nanoTime();
+        leader.send(request(attempts, waitMs));
         append();
         ClientResponse answer = leader.receive();
         long receivedNs = System.nanoTime();

@@ -82,6 +82,20 @@ class CopiedBatchesTest {
     }
 
     @Test
+    void aCopyThatEndsWithinABatchGetsTheRestOfIt() {
+        ByteBuffer log = log(written(4, 7, false, "a", "b", "c"), compacted(9, 12));
+
+        CopiedBatches rest = CopiedBatches.of(log, List.of(), 5);
+        CopiedBatches afterAHole = CopiedBatches.of(log, List.of(), 10);
+
+        assertThat(values(rest)).containsExactly("5=b", "6=c", "9=v", "12=v");
+        assertThat(records(rest.batches())).isEqualTo(records(log).subList(1, 5));
+        assertTaken(rest, 5);
+        assertThat(values(afterAHole)).containsExactly("12=v");
+        assertTaken(afterAHole, 10);
+    }
+
+    @Test
     void aGapMayBeWiderThanOneBatchCanSpan() {
         long far = 5L * Integer.MAX_VALUE;
         CopiedBatches copied = CopiedBatches.of(log(written(far, -1, false, "a")), List.of(), 0);
