@@ -107,7 +107,8 @@ class PartitionReplicationTest {
 
     private static AppendOutcome mirror(PartitionReplica leader, ByteBuffer batch, int leaderEpoch) {
         ProducerContext context = ProducerContext.of(new ProducerContext.Mirrored(leaderEpoch, batch.remaining()));
-        return leader.append(batch, PartitionReplica.Acks.MAJORITY, context, () -> {}).join();
+        return leader.append(batch, PartitionReplica.Acks.MAJORITY, context, () -> {})
+                .join();
     }
 
     private static ByteBuffer copied(long offset, String value) {

@@ -130,11 +130,11 @@ final class CommandTable {
             REPORTS  | link create
             REPORTS  | bench produce, bench consume, bench end-to-end, bench failover, bench move, bench partitions
             REPORTS  | bench transactions, bench streams, bench queue, bench mixed, bench limit, bench compare
-            REPORTS  | bench commits, bench rebalance, bench coordinator
+            REPORTS  | bench commits, bench rebalance, bench coordinator, bench link
 
             OTHER    | demo, start, bundle, manual, completion, produce, topic produce, topic create, topic add-partitions
             OTHER    | schema register, schema import, user add, user passwd, acl add, quota set, quota unset
-            OTHER    | link pause, link resume
+            OTHER    | link pause, link resume, link clear-gaps
             OTHER    | quorum stop, quorum format, quorum renew-certificate
             OTHER    | quorum add-voter, quorum transfer, node start, node drain
             """;

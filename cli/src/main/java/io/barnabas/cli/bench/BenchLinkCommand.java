@@ -49,13 +49,22 @@ final class BenchLinkCommand implements Runnable {
     @Option(names = "--rounds", defaultValue = "2", description = "Turns of each (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--records", defaultValue = "2000000", description = "Records of the topic (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--records",
+            defaultValue = "2000000",
+            description = "Records of the topic (default: ${DEFAULT-VALUE}).")
     private long records;
 
-    @Option(names = "--record-size", defaultValue = "1000", description = "Bytes of each value (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--record-size",
+            defaultValue = "1000",
+            description = "Bytes of each value (default: ${DEFAULT-VALUE}).")
     private int recordSize;
 
-    @Option(names = "--partitions", defaultValue = "6", description = "Partitions of the topic (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--partitions",
+            defaultValue = "6",
+            description = "Partitions of the topic (default: ${DEFAULT-VALUE}).")
     private int partitions;
 
     @Option(
@@ -101,7 +110,8 @@ final class BenchLinkCommand implements Runnable {
             throw new ParameterException(spec.commandLine(), "--standby-nodes must be from 1 to " + MOST_NODES);
         }
         if (!CODECS.contains(compression)) {
-            throw new ParameterException(spec.commandLine(), "--compression must be one of " + String.join(", ", CODECS));
+            throw new ParameterException(
+                    spec.commandLine(), "--compression must be one of " + String.join(", ", CODECS));
         }
         config.putIfAbsent("standby.producer.compression.type", compression);
         Copier mirrorMaker = new MirrorMakerCopier(version, KafkaJars.fetchMirrorMaker(work.path(), version), config);

@@ -13,7 +13,10 @@ import picocli.CommandLine.Spec;
 /** Dismisses the gaps that a link has recorded. */
 @Command(
         name = "clear-gaps",
-        description = {"Stop reporting the records that the source removed before they were mirrored.", "The records stay missing, and the logs of the nodes still name them. Later gaps are reported again."},
+        description = {
+            "Stop reporting the records that the source removed before they were mirrored.",
+            "The records stay missing, and the logs of the nodes still name them. Later gaps are reported again."
+        },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas link clear-gaps paris"})
 final class LinkClearGapsCommand implements Runnable {
@@ -30,8 +33,6 @@ final class LinkClearGapsCommand implements Runnable {
     @Override
     public void run() {
         LinkClient.ask(cluster, LinkRequest.of(Action.CLEAR_GAPS, name), LinkView.class);
-        spec.commandLine()
-                .getOut()
-                .println("Link " + name + " reports no gaps any more");
+        spec.commandLine().getOut().println("Link " + name + " reports no gaps any more");
     }
 }

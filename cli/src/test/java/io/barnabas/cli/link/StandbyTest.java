@@ -15,19 +15,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.TopicPartition;
-import java.util.Map;
-import java.time.Duration;
-import static org.awaitility.Awaitility.await;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -190,7 +186,8 @@ class StandbyTest {
         SOURCE.write(replaced, 0, 2);
         AlterConfigOp lower = new AlterConfigOp(new ConfigEntry("max.message.bytes", "1000"), AlterConfigOp.OpType.SET);
         SOURCE.admin()
-                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, large.topic()), List.of(lower)))
+                .incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.TOPIC, large.topic()), List.of(lower)))
                 .all()
                 .get();
         STANDBY.succeed("link create fetched --from " + SOURCE.bootstrap() + " --topic ^fetched-");
@@ -214,12 +211,14 @@ class StandbyTest {
 
         awaitSameRecords(expiring);
         await().atMost(Duration.ofMinutes(2))
-                .untilAsserted(() -> assertThat(STANDBY.run("link status fetched --output json").out())
+                .untilAsserted(() -> assertThat(
+                                STANDBY.run("link status fetched --output json").out())
                         .contains("offsets 10 to 24 of fetched-expiring:0", "created it again"));
         assertThat(STANDBY.read(replaced)).containsExactly("0=0", "1=1");
         STANDBY.succeed("link clear-gaps fetched");
         await().atMost(Duration.ofMinutes(2))
-                .untilAsserted(() -> assertThat(STANDBY.run("link status fetched --output json").out())
+                .untilAsserted(() -> assertThat(
+                                STANDBY.run("link status fetched --output json").out())
                         .contains("fetched-expiring")
                         .doesNotContain("offsets 10 to 24"));
         STANDBY.succeed("link delete fetched --yes");

@@ -81,7 +81,8 @@ class LinkRulesTest {
             accept(new LinkCommand.RecordMirrorGap(ref("paris"), id, gap(1, from, from + 5)));
         }
         accept(new LinkCommand.RecordMirrorGap(ref("paris"), id, gap(0, 12, 13)));
-        assertThat(refusal(new LinkCommand.RecordMirrorGap(ref("paris"), id, gap(2, 0, 1)))).contains("no such partition");
+        assertThat(refusal(new LinkCommand.RecordMirrorGap(ref("paris"), id, gap(2, 0, 1))))
+                .contains("no such partition");
         accept(new LinkCommand.UpdateMirrorTopic(ref("paris"), id, 3, Map.of(), List.of()));
         accept(new LinkCommand.FailOverLink(ref("paris"), Map.of(), 5));
 

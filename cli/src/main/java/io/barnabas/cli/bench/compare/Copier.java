@@ -25,10 +25,13 @@ public interface Copier {
         @Override
         public Copying start(ClusterClient source, ClusterClient standby, String topic, String run, Path directory) {
             UUID id = UUID.randomUUID();
-            LinkSpec spec = new LinkSpec(id, List.of(source.bootstrap().split(",")), Map.of(), List.of(topic), null, false);
+            LinkSpec spec =
+                    new LinkSpec(id, List.of(source.bootstrap().split(",")), Map.of(), List.of(topic), null, false);
             LinkClient.ask(standby, LinkRequest.of(Action.CREATE, run, spec), LinkChange.class);
             return new Copying(
-                    topic, List.of(), () -> LinkClient.ask(standby, LinkRequest.of(Action.DELETE, run, id), LinkView.All.class));
+                    topic,
+                    List.of(),
+                    () -> LinkClient.ask(standby, LinkRequest.of(Action.DELETE, run, id), LinkView.All.class));
         }
     };
 

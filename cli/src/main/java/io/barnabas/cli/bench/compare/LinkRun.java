@@ -4,14 +4,17 @@ import io.barnabas.cli.bench.load.BenchNodes;
 import io.barnabas.cli.bench.load.BenchTopic;
 import io.barnabas.cli.bench.load.ProduceBench;
 import io.barnabas.cli.bench.load.ProducerSettings;
-import io.barnabas.cli.bench.rules.Comparison;
 import io.barnabas.cli.bench.rules.ComparePlan;
+import io.barnabas.cli.bench.rules.Comparison;
 import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Measurement;
 import io.barnabas.cli.bench.rules.NodeUsage;
 import io.barnabas.cli.bench.rules.WarmUp;
+import io.barnabas.cli.local.FreePorts;
+import io.barnabas.cli.report.Numbers;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.FileTree;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.net.compare.RecordReader;
 import io.barnabas.net.compare.rules.RecordTally;
@@ -28,7 +31,6 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
-import io.barnabas.cli.local.FreePorts; import io.barnabas.cli.report.Numbers; import io.barnabas.cli.shared.FileTree; 
 
 /**
  * Fills a topic of a source cluster, and has each {@link Copier} in turn copy it to the same standby cluster. The first third of
@@ -185,7 +187,10 @@ public final class LinkRun {
                         Figure.low("CPU of the source", "s/GB", cpu(from.source(), to.source()) / gigabytes),
                         Figure.low("CPU of the standby", "s/GB", cpu(from.standby(), to.standby()) / gigabytes),
                         Figure.plain("share of compiling", "%", to.all().compilingPercentSince(from.all())),
-                        Figure.low("memory of all processes without files", "MB", to.all().anonymousMb())),
+                        Figure.low(
+                                "memory of all processes without files",
+                                "MB",
+                                to.all().anonymousMb())),
                 List.of(),
                 List.of());
     }
@@ -199,7 +204,8 @@ public final class LinkRun {
         long records = -1;
         long grownNs = System.nanoTime();
         while (true) {
-            boolean exists = records > 0 || client.get(admin.listTopics().names()).contains(copying.topic());
+            boolean exists =
+                    records > 0 || client.get(admin.listTopics().names()).contains(copying.topic());
             long now = exists
                     ? ends(client, admin, copying.topic()).values().stream()
                             .mapToLong(Long::longValue)
@@ -236,7 +242,10 @@ public final class LinkRun {
         Map<TopicPartition, RecordTally> tallies = new HashMap<>();
         ranges.forEach((id, range) -> tallies.put(id, new RecordTally(range)));
         try (RecordReader reader = new RecordReader(client)) {
-            reader.read(ranges, (id, record) -> Objects.requireNonNull(tallies.get(id)).add(record))
+            reader.read(
+                            ranges,
+                            (id, record) ->
+                                    Objects.requireNonNull(tallies.get(id)).add(record))
                     .forEach((id, reason) -> {
                         throw new CommandFailedException("cannot read " + id + ": " + reason);
                     });

@@ -69,7 +69,8 @@ public final class MirrorMakerCopier implements Copier {
         for (String feature : List.of("emit.heartbeats", "emit.checkpoints", "sync.topic.acls")) {
             all.put(feature + ".enabled", "false");
         }
-        for (String topics : List.of("", "offset-syncs.topic.", "config.storage.", "offset.storage.", "status.storage.")) {
+        for (String topics :
+                List.of("", "offset-syncs.topic.", "config.storage.", "offset.storage.", "status.storage.")) {
             all.put(topics + "replication.factor", "-1");
         }
         all.putAll(settings);

@@ -208,7 +208,8 @@ class CopyAttemptTest {
         assertThat(partition.isOfAnotherTopicThan(TOPIC_ID)).isFalse();
         assertThat(partition.isOfAnotherTopicThan(new Uuid(3, 4))).isTrue();
         assertThat(problem()).contains(Kind.TOPIC_RECREATED);
-        assertThat(partition.attempt(fetcher, nowNs + TimeUnit.HOURS.toNanos(1))).isNull();
+        assertThat(partition.attempt(fetcher, nowNs + TimeUnit.HOURS.toNanos(1)))
+                .isNull();
     }
 
     @Test
@@ -297,7 +298,13 @@ class CopyAttemptTest {
     /** Returns a batch of the current epoch whose records have one value. */
     private ByteBuffer batch(String value, long... offsets) {
         MemoryRecordsBuilder batch = MemoryRecords.builder(
-                ByteBuffer.allocate(1_000), (byte) 2, Compression.NONE, TimestampType.CREATE_TIME, offsets[0], -1, epoch);
+                ByteBuffer.allocate(1_000),
+                (byte) 2,
+                Compression.NONE,
+                TimestampType.CREATE_TIME,
+                offsets[0],
+                -1,
+                epoch);
         for (long offset : offsets) {
             batch.appendWithOffset(offset, 1_000 + offset, new byte[1], value.getBytes(UTF_8));
         }
