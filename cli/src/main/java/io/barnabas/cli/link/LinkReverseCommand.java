@@ -141,7 +141,7 @@ final class LinkReverseCommand implements Runnable {
                     link, cluster.get(admin.describeCluster().clusterId()), linkSpec(link), overwritten, false);
             ClusterClient old = old(link);
             try (Admin oldAdmin = connect(old)) {
-                reverse(primary, new LinkClient(old, oldAdmin), order, "the old cluster at " + old.bootstrap());
+                reverse(primary, identified(old, oldAdmin, link), order, "the old cluster at " + old.bootstrap());
             }
         }
     }
@@ -188,6 +188,26 @@ final class LinkReverseCommand implements Runnable {
                             + " --old-cluster. If it is gone, make a new standby with 'barnabas link create'",
                     e);
         }
+    }
+
+    /** Makes sure that the order, which has a password, goes to the link's source, and that this can follow. */
+    private static LinkClient identified(ClusterClient old, Admin admin, LinkView link) {
+        String found = old.get(admin.describeCluster().clusterId());
+        if (!link.sourceClusterId().equals(found)) {
+            throw new CommandFailedException("cluster " + found + " answers at " + old.bootstrap() + ", but link '" + link.name()
+                    + "' has mirrored cluster " + link.sourceClusterId() + "; give its address with --old-cluster. If it is"
+                    + " gone, make a new standby with 'barnabas link create'");
+        }
+        LinkClient links = new LinkClient(old, admin);
+        try {
+            links.ask(LinkRequest.of(Action.LIST, ""), LinkView.All.class);
+        } catch (CommandFailedException e) {
+            throw new CommandFailedException(
+                    "the old cluster cannot follow: " + e.getMessage() + ". Any other cluster can become the standby with"
+                            + " 'barnabas link create'",
+                    e);
+        }
+        return links;
     }
 
     private void reverse(LinkClient primary, LinkClient old, Order order, String oldName) {

@@ -37,14 +37,14 @@ final class LostWriter {
     /** Appends records at their offsets, which must be consecutive, and returns when the leader has committed that range. */
     void append(TopicInfo original, int partition, List<LogRecord> records) throws IOException {
         TopicInfo lost = require(original);
-        MemoryRecords batch = batch(records, Compression.NONE);
-        if (batch.sizeInBytes() > LostTopic.maxBatchBytes(broker.nodeSettings().inForce())) {
-            // The original was compressed too.
-            batch = batch(records, Compression.zstd().build());
-        }
-        Waiting.of(
+        MemoryRecords plain = batch(records, Compression.NONE);
+        // A record above the limit was compressed in the original too.
+        MemoryRecords batch = plain.sizeInBytes() > LostTopic.maxBatchBytes(broker.nodeSettings().inForce())
+                ? batch(records, Compression.zstd().build())
+                : plain;
+        Waiting.forFirstLeader(() -> Waiting.of(
                 new RecordWriter(broker).write(Optional.empty(), lost, partition, batch),
-                "records cannot be saved to " + lost.name() + ":" + partition);
+                "records cannot be saved to " + lost.name() + ":" + partition));
     }
 
     private static MemoryRecords batch(List<LogRecord> records, Compression compression) {

@@ -150,7 +150,8 @@ final class NodeSteps implements ReverseSteps {
     public Optional<Log> lost(TopicPartition partition) {
         return LostTopic.find(broker.quorum().image(), partition.topic())
                 .filter(lost -> partition.partition() < lost.partitions().size())
-                .map(lost -> local(lost, partition.partition()));
+                .map(lost -> local(lost, partition.partition()))
+                .map(log -> from -> Waiting.forFirstLeader(() -> log.read(from)));
     }
 
     @Override

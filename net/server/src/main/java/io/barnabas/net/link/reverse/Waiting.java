@@ -7,13 +7,46 @@ import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.reverse.rules.Blocked;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /** Waits for the results of steps, and turns each failure into an IOException that says what has failed. */
 final class Waiting {
 
+    private static final Duration FIRST_ELECTION = Duration.ofSeconds(3);
+    private static final long PAUSE_MS = 25;
+
     private Waiting() {}
+
+    /** A step that may be repeated. */
+    @FunctionalInterface
+    interface Step<T> {
+        T take() throws IOException;
+    }
+
+    /**
+     * Repeats a step on a partition that may just have been created, for as long as its first election takes. Otherwise each new
+     * lost topic would end an attempt.
+     */
+    static <T> T forFirstLeader(Step<T> step) throws IOException {
+        long deadlineNs = System.nanoTime() + FIRST_ELECTION.toNanos();
+        while (true) {
+            try {
+                return step.take();
+            } catch (IOException e) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw e;
+                }
+            }
+            try {
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+            } catch (InterruptedException e) {
+                throw interrupted();
+            }
+        }
+    }
 
     /** @param failure begins the message of a failure */
     static <T> T of(Future<T> result, String failure) throws IOException {

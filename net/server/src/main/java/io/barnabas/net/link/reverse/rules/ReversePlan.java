@@ -59,9 +59,7 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
         if (!image.clusterId().equals(link.sourceClusterId())) {
             return Optional.of(
                     "this is cluster " + image.clusterId() + ", but link '" + name + "' has mirrored cluster "
-                            + link.sourceClusterId()
-                            + "; give its address with --old-cluster. If it is gone, make a new standby with"
-                            + " 'barnabas link create'");
+                            + link.sourceClusterId());
         }
         Optional<Link> present = image.links().named(name);
         if (present.filter(own -> own.id().equals(reversingId(link.id()))).isPresent()) {

@@ -1,6 +1,7 @@
 package io.barnabas.net.link.reverse.rules;
 
 import io.barnabas.net.link.reverse.rules.Tail.Agreement;
+import io.barnabas.net.mirror.rules.Overlap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -18,9 +19,6 @@ import org.apache.kafka.common.TopicPartition;
  * A pass that finds nothing to append is the verification.
  */
 final class TailSaver {
-
-    /** The number of offsets below the tail that must agree, as when a mirror partition continues. */
-    private static final int OVERLAP = 100;
 
     private final ReverseSteps steps;
     private final TopicPartition partition;
@@ -70,13 +68,13 @@ final class TailSaver {
         if (end == 0) {
             return new Tail(0, 0, 0, 0, Agreement.EQUAL);
         }
-        long lowest = Math.max(0, expected - OVERLAP);
+        long lowest = Math.max(0, expected - Overlap.OFFSETS);
         Log.Chunk there = primary.chunkAt(lowest);
         long oldStart = old.chunkAt(lowest).start();
         long start = Math.max(oldStart, there.start());
         long from = Math.min(expected, there.end());
         // The window grows so that a long difference needs few reads.
-        for (long window = OVERLAP; from > start; window *= 2) {
+        for (long window = Overlap.OFFSETS; from > start; window *= 2) {
             long mismatch = firstMismatch(Math.max(start, from - window), from, fork.isCompacted());
             if (mismatch == from) {
                 break;

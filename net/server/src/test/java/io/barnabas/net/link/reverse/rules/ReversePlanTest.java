@@ -144,7 +144,7 @@ class ReversePlanTest {
 
         assertThat(ReversePlan.linkError(old, link())).isEmpty();
         assertThat(ReversePlan.linkError(old.withClusterId("third"), link()).orElseThrow())
-                .contains("this is cluster third", "--old-cluster");
+                .contains("this is cluster third", "has mirrored cluster old");
         assertThat(ReversePlan.linkError(old.withFeatureLevel(7), link()).orElseThrow())
                 .contains("upgrade finish");
     }
