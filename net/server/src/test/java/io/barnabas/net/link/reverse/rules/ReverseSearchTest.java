@@ -40,7 +40,7 @@ class ReverseSearchTest {
         "a difference below the fork,      ab,   axy,  2, false",
         "a log that ends below the fork,   a,    abx,  2, false",
         "a primary that has lost records,  abc,  a,    2, false",
-        "an open transaction,              aBc,  ax,   1, false",
+        "an open transaction,              aB,   ax,   1, false",
         "only a marker beyond the fork,    a.,   ax,   1, false",
         "a log that has to begin anew,     abc,  abx,  2, true",
     })

@@ -51,8 +51,10 @@ final class World {
         this.groupOffset = old.length();
     }
 
+    private World() {}
+
     World with(Consumer<World> change) {
-        World next = new World("", "");
+        World next = new World();
         next.old = old;
         next.primary = primary;
         next.everOnPrimary = everOnPrimary;
@@ -74,7 +76,10 @@ final class World {
     }
 
     static Log.Chunk read(String log, long from) {
-        int end = log.replaceFirst("[A-Z].*", "").length();
+        int end = 0;
+        while (end < log.length() && !Character.isUpperCase(log.charAt(end))) {
+            end++;
+        }
         List<LogRecord> records = new ArrayList<>();
         for (long offset = from; offset < end; offset++) {
             if (log.charAt((int) offset) != '.') {
