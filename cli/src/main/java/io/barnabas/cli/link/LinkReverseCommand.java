@@ -194,17 +194,19 @@ final class LinkReverseCommand implements Runnable {
     private static LinkClient identified(ClusterClient old, Admin admin, LinkView link) {
         String found = old.get(admin.describeCluster().clusterId());
         if (!link.sourceClusterId().equals(found)) {
-            throw new CommandFailedException("cluster " + found + " answers at " + old.bootstrap() + ", but link '" + link.name()
-                    + "' has mirrored cluster " + link.sourceClusterId() + "; give its address with --old-cluster. If it is"
-                    + " gone, make a new standby with 'barnabas link create'");
+            throw new CommandFailedException(
+                    "cluster " + found + " answers at " + old.bootstrap() + ", but link '" + link.name()
+                            + "' has mirrored cluster " + link.sourceClusterId()
+                            + "; give its address with --old-cluster. If it is"
+                            + " gone, make a new standby with 'barnabas link create'");
         }
         LinkClient links = new LinkClient(old, admin);
         try {
             links.ask(LinkRequest.of(Action.LIST, ""), LinkView.All.class);
         } catch (CommandFailedException e) {
             throw new CommandFailedException(
-                    "the old cluster cannot follow: " + e.getMessage() + ". Any other cluster can become the standby with"
-                            + " 'barnabas link create'",
+                    "the old cluster cannot follow: " + e.getMessage()
+                            + ". Any other cluster can become the standby with" + " 'barnabas link create'",
                     e);
         }
         return links;

@@ -6,10 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.secure.ClientSettings;
-import org.apache.kafka.clients.admin.ScramCredentialInfo;
-import org.apache.kafka.clients.admin.ScramMechanism;
-import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
-import org.junit.jupiter.api.util.DefaultLocale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.util.DefaultLocale;
 
 /** Fails over and reverses, in both directions and a third time, with writes to the old cluster each time. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -66,7 +66,8 @@ class ReverseTest {
     void theOldClusterSavesItsTailAndFollowsAnyNumberOfTimes() throws Exception {
         PARIS.create("orders", 2);
         PARIS.admin()
-                .createTopics(List.of(new NewTopic("prices", 1, (short) 3).configs(Map.of("cleanup.policy", "compact"))))
+                .createTopics(
+                        List.of(new NewTopic("prices", 1, (short) 3).configs(Map.of("cleanup.policy", "compact"))))
                 .all()
                 .get();
         PARIS.write(ORDERS, 0, 3);
@@ -102,7 +103,8 @@ class ReverseTest {
 
     /** Begins a reverse without waiting for its end, and restarts a cluster at whatever step it has reached. */
     private static void interrupt(TestCluster primary, String options, TestCluster restarted) throws Exception {
-        assertThat(primary.run("link reverse dr --timeout 1ms" + options).toString()).contains("Closed the topics");
+        assertThat(primary.run("link reverse dr --timeout 1ms" + options).toString())
+                .contains("Closed the topics");
         restarted.stop();
         restarted.start();
     }
@@ -132,7 +134,8 @@ class ReverseTest {
                 var transactional = producer(PARIS, Map.of("transactional.id", "till"))) {
             PARIS.write(ORDERS, 3, 5);
             List<Header> headers = List.of(new RecordHeader("trace", "t1".getBytes(UTF_8)));
-            plain.send(new ProducerRecord<>("orders", 1, 1_234L, "key", null, headers)).get();
+            plain.send(new ProducerRecord<>("orders", 1, 1_234L, "key", null, headers))
+                    .get();
             plain.send(new ProducerRecord<>("orders", 1, null, LARGE)).get();
             transactional.initTransactions();
             transactional.beginTransaction();
@@ -166,18 +169,22 @@ class ReverseTest {
                     .contains(
                             "orders: truncates 5 records, after saving 5 of them to lost.orders",
                             "emptied and copied again in full: _schemas, prices",
-"decode saved records with those in lost._schemas",
+                            "decode saved records with those in lost._schemas",
                             "left as they are",
                             "unmirrored");
             assertThat(PARIS.succeed("topic list")).doesNotContain("lost.");
             assertThat(LYON.succeed("link reverse dr --overwrite both"))
-                    .contains("lost.orders on the old cluster has 5 records", "has verified 5 partitions", "unmirrored");
+                    .contains(
+                            "lost.orders on the old cluster has 5 records", "has verified 5 partitions", "unmirrored");
             assertThatThrownBy(transactional::commitTransaction).isInstanceOf(KafkaException.class);
         }
 
         awaitEqual(ORDERS, PRICES, BOTH, SCHEMAS);
         assertThat(PARIS.succeed("schema list")).contains("early", "late").doesNotContain("stray");
-        assertThat(PARIS.read(new TopicPartition("lost._schemas", 0))).singleElement().asString().contains("stray", "long");
+        assertThat(PARIS.read(new TopicPartition("lost._schemas", 0)))
+                .singleElement()
+                .asString()
+                .contains("stray", "long");
         assertThat(PARIS.read(ORDERS)).containsExactly("0=0", "1=1", "2=2", "3=100", "4=101");
         assertThat(PARIS.read(new TopicPartition("lost.prices", 0))).containsExactly("0=0");
         assertThat(PARIS.read(new TopicPartition("lost.both", 0))).containsExactly("0=0");
@@ -206,7 +213,8 @@ class ReverseTest {
             }
         }
         assertThat(saved)
-                .extracting(record -> new String(record.headers().lastHeader("lost.offset").value(), UTF_8))
+                .extracting(record ->
+                        new String(record.headers().lastHeader("lost.offset").value(), UTF_8))
                 .containsExactly("3", "4", "5", "6", "7");
         assertThat(saved.get(2)).satisfies(record -> {
             assertThat(record.key()).isEqualTo("key");
@@ -216,7 +224,9 @@ class ReverseTest {
                     .extracting(header -> header.key() + "=" + new String(header.value(), UTF_8))
                     .containsExactly("trace=t1", "lost.partition=1", "lost.offset=5");
         });
-        assertThat(saved.get(3).value().equals(LARGE)).as("the large record is unchanged").isTrue();
+        assertThat(saved.get(3).value().equals(LARGE))
+                .as("the large record is unchanged")
+                .isTrue();
         assertThat(saved.get(4).value()).isEqualTo("committed");
     }
 

@@ -39,7 +39,8 @@ final class LostWriter {
         TopicInfo lost = require(original);
         MemoryRecords plain = batch(records, Compression.NONE);
         // A record above the limit was compressed in the original too.
-        MemoryRecords batch = plain.sizeInBytes() > LostTopic.maxBatchBytes(broker.nodeSettings().inForce())
+        MemoryRecords batch = plain.sizeInBytes()
+                        > LostTopic.maxBatchBytes(broker.nodeSettings().inForce())
                 ? batch(records, Compression.zstd().build())
                 : plain;
         Waiting.forFirstLeader(() -> Waiting.of(

@@ -57,9 +57,8 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
     public static Optional<String> linkError(MetadataImage image, LinkView link) {
         String name = link.name();
         if (!image.clusterId().equals(link.sourceClusterId())) {
-            return Optional.of(
-                    "this is cluster " + image.clusterId() + ", but link '" + name + "' has mirrored cluster "
-                            + link.sourceClusterId());
+            return Optional.of("this is cluster " + image.clusterId() + ", but link '" + name
+                    + "' has mirrored cluster " + link.sourceClusterId());
         }
         Optional<Link> present = image.links().named(name);
         if (present.filter(own -> own.id().equals(reversingId(link.id()))).isPresent()) {
