@@ -89,6 +89,10 @@ public final class ChaosCluster implements AutoCloseable {
             return nodes + spares;
         }
 
+        Options onLoopback() {
+            return new Options(home, directory, nodes, spares, false, diskMb, settings, earlier, environment);
+        }
+
         public Options {
             settings = Map.copyOf(settings);
         }
@@ -117,7 +121,8 @@ public final class ChaosCluster implements AutoCloseable {
         }
     }
 
-    private void startMembers(Consumer<String> tell) {
+    /** Starts the members that are not running, and waits until all accept connections. */
+    public void startMembers(Consumer<String> tell) {
         members.forEach(id -> node(id).start());
         new NodeWait(new ProgressWait(ProgressWait.USUAL, tell))
                 .untilServing(members.stream().map(id -> node(id).process()).toList());
@@ -338,6 +343,10 @@ public final class ChaosCluster implements AutoCloseable {
     /** Returns the links between the nodes, which are usable only if {@link #hasLinks}. */
     public Links links() {
         return links;
+    }
+
+    Network network() {
+        return network;
     }
 
     public boolean hasLinks() {

@@ -1,10 +1,7 @@
 package io.barnabas.chaos.cluster;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
 /** The system calls that simulate a power cut. No command of Debian's base system makes them, so libc is called. */
@@ -80,36 +77,6 @@ final class FileSystemCalls {
             throw e;
         } catch (Throwable e) {
             throw new HostCommandException("libc cannot be called", e);
-        }
-    }
-
-    /** Functions of libc, which are looked up on first use, since only some runs need them. */
-    private static final class Libc {
-
-        private static final Linker LINKER = Linker.nativeLinker();
-
-        static final MethodHandle OPEN = function(
-                "open",
-                FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
-                Linker.Option.firstVariadicArg(2));
-        static final MethodHandle IOCTL = function(
-                "ioctl",
-                FunctionDescriptor.of(
-                        ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.ADDRESS),
-                Linker.Option.firstVariadicArg(2));
-        static final MethodHandle SYNC_FILE_RANGE = function(
-                "sync_file_range",
-                FunctionDescriptor.of(
-                        ValueLayout.JAVA_INT,
-                        ValueLayout.JAVA_INT,
-                        ValueLayout.JAVA_LONG,
-                        ValueLayout.JAVA_LONG,
-                        ValueLayout.JAVA_INT));
-        static final MethodHandle CLOSE =
-                function("close", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
-
-        private static MethodHandle function(String name, FunctionDescriptor shape, Linker.Option... options) {
-            return LINKER.downcallHandle(LINKER.defaultLookup().findOrThrow(name), shape, options);
         }
     }
 }

@@ -102,6 +102,15 @@ final class Namespaces implements Network {
         throw new HostCommandException("no free subnet below 10.213.0.0/16");
     }
 
+    /** Attaches a device to the bridge, through which the nodes then reach the nodes of another network. */
+    void attach(String device, Namespaces other) {
+        // A bridge takes the lowest address of its ports, and the nodes have already cached the present one.
+        ip("link set " + device + " address fe:ff:ff:ff:ff:ff master " + bridge() + " up");
+        for (int node = 1; node <= nodes; node++) {
+            ip("-n " + space(node) + " route add " + other.subnet + ".0/24 dev eth0");
+        }
+    }
+
     @Override
     public boolean hasLinks() {
         return true;

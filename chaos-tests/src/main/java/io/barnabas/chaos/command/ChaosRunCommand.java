@@ -1,6 +1,5 @@
 package io.barnabas.chaos.command;
 
-import io.barnabas.chaos.cluster.HostRights;
 import io.barnabas.chaos.report.ReportPage;
 import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.chaos.run.load.Journal;
@@ -11,15 +10,11 @@ import io.barnabas.cli.shared.Output;
 import io.barnabas.net.Causes;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,7 +47,6 @@ import picocli.CommandLine.Spec;
         })
 public final class ChaosRunCommand implements ChaosSubcommand {
 
-    private static final int SEEDS = 1_000_000;
     private static final Duration SHORTEST = Duration.ofSeconds(20);
 
     @Spec
@@ -120,16 +114,15 @@ public final class ChaosRunCommand implements ChaosSubcommand {
         if (duration.compareTo(SHORTEST) < 0) {
             throw new ParameterException(spec.commandLine(), "--duration is " + SHORTEST.toSeconds() + "s or more");
         }
-        if (!loopback && !HostRights.isRoot() && HostRights.mayBecomeRoot()) {
-            return callAsRoot();
+        if (!loopback && RunSetup.needsUserNamespace()) {
+            return RunSetup.callAsRoot(spec);
         }
-        long number = seed == null ? new SplittableRandom().nextInt(SEEDS) : seed;
-        Path home = Path.of(System.getProperty("barnabas.home", ""));
-        Path directory = directory(number);
+        long number = RunSetup.seed(seed);
+        Path directory = RunSetup.directory(this.directory, scenario.text().replace(',', '+') + "-" + number);
         PrintWriter out = output.messages();
         out.println("seed " + number + ", journal " + ChaosRun.journal(directory));
         ChaosRun.Options options = new ChaosRun.Options(
-                home,
+                RunSetup.home(),
                 directory,
                 scenario.text(),
                 scenario.scenarios(),
@@ -171,42 +164,6 @@ public final class ChaosRunCommand implements ChaosSubcommand {
             Output.json(spec.commandLine().getOut(), fields);
         }
         return outcome.passed() ? 0 : 1;
-    }
-
-    /** Runs the same command as root of new namespaces, which end with it. */
-    private int callAsRoot() throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>();
-        words.add(Path.of(System.getProperty("barnabas.home", ""), "bin", "barnabas")
-                .toString());
-        words.addAll(spec.root().commandLine().getParseResult().originalArgs());
-        ProcessBuilder builder = new ProcessBuilder(HostRights.asRoot(words)).inheritIO();
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        Process process = builder.start();
-        // The child ends its nodes on SIGTERM, but does not receive a signal that is sent only to this process.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(process)));
-        return process.waitFor();
-    }
-
-    private static void end(Process process) {
-        process.destroy();
-        try {
-            process.waitFor();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private Path directory(long number) {
-        if (directory != null) {
-            return directory.toAbsolutePath();
-        }
-        Path wanted = Path.of("chaos-runs", scenario.text().replace(',', '+') + "-" + number)
-                .toAbsolutePath();
-        Path free = wanted;
-        for (int i = 2; Files.exists(free); i++) {
-            free = wanted.resolveSibling(wanted.getFileName() + "-" + i);
-        }
-        return free;
     }
 
     private String durationText() {

@@ -19,7 +19,22 @@ final class VerdictText {
     /** Prints all but the summary line: promises, violations with their evidence, and unavailability by topic. */
     static void print(PrintWriter out, Report report) {
         out.println();
-        for (Judgement judgement : report.judgements()) {
+        print(out, report.judgements());
+        if (!report.unavailability().windows().isEmpty()) {
+            out.println();
+            out.println("Unavailable, in windows of more than 250 ms without an acknowledgement:");
+            report.unavailability().windows().stream()
+                    .collect(Collectors.groupingBy(
+                            window -> window.partition().topic(), TreeMap::new, Collectors.toList()))
+                    .forEach((topic, windows) ->
+                            out.println("  " + topic + ": " + windows(Unavailability.Distribution.of(windows))));
+        }
+        out.println();
+    }
+
+    /** Prints each promise with its violations and their evidence. */
+    static void print(PrintWriter out, List<Judgement> judgements) {
+        for (Judgement judgement : judgements) {
             out.printf(
                     Locale.ROOT,
                     "%-9s %s (%,d checked)%n",
@@ -36,16 +51,6 @@ final class VerdictText {
             }
             judgement.undecided().forEach(reason -> out.println("    " + reason));
         }
-        if (!report.unavailability().windows().isEmpty()) {
-            out.println();
-            out.println("Unavailable, in windows of more than 250 ms without an acknowledgement:");
-            report.unavailability().windows().stream()
-                    .collect(Collectors.groupingBy(
-                            window -> window.partition().topic(), TreeMap::new, Collectors.toList()))
-                    .forEach((topic, windows) ->
-                            out.println("  " + topic + ": " + windows(Unavailability.Distribution.of(windows))));
-        }
-        out.println();
     }
 
     private static String windows(Unavailability.Distribution windows) {
@@ -69,34 +74,43 @@ final class VerdictText {
         fields.put("operations", report.operations());
         fields.put("failed", report.failed());
         fields.put("unknown", report.unknown());
-        fields.put(
-                "promises",
-                report.judgements().stream()
-                        .map(judgement -> new Promise(
-                                judgement.promise(),
-                                judgement.checked(),
-                                judgement.broken(),
-                                judgement.violations().stream()
-                                        .map(Judgement.Violation::what)
-                                        .toList(),
-                                judgement.undecided()))
-                        .toList());
+        fields.put("promises", promises(report.judgements()));
         fields.put("unavailability", report.unavailability().distribution());
         return fields;
     }
 
-    /** Returns the summary line. */
-    static String line(Report report) {
-        String broken = report.judgements().stream()
+    static List<Promise> promises(List<Judgement> judgements) {
+        return judgements.stream()
+                .map(judgement -> new Promise(
+                        judgement.promise(),
+                        judgement.checked(),
+                        judgement.broken(),
+                        judgement.violations().stream()
+                                .map(Judgement.Violation::what)
+                                .toList(),
+                        judgement.undecided()))
+                .toList();
+    }
+
+    /** Returns the beginning of the summary line. */
+    static String verdict(List<Judgement> judgements) {
+        String broken = judgements.stream()
                 .filter(judgement -> judgement.broken() > 0)
                 .map(judgement -> judgement.promise() + " (" + judgement.broken() + ")")
                 .collect(Collectors.joining("; "));
-        String verdict = !broken.isEmpty() ? "BROKEN: " + broken : report.passed() ? "all promises kept" : "UNDECIDED";
+        if (!broken.isEmpty()) {
+            return "BROKEN: " + broken;
+        }
+        return judgements.stream().allMatch(Judgement::passed) ? "all promises kept" : "UNDECIDED";
+    }
+
+    /** Returns the summary line. */
+    static String line(Report report) {
         Unavailability.Distribution windows = report.unavailability().distribution();
         return String.format(
                 Locale.ROOT,
                 "%s: %,d operations (%,d failed, %,d unknown), unavailable %d times, median %.0f ms, worst %.0f ms",
-                verdict,
+                verdict(report.judgements()),
                 report.operations(),
                 report.failed(),
                 report.unknown(),

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /**
  * Prints progress with the time since the start of the run, and collects the problems that an operator should know of.
  */
-final class Commentary {
+public final class Commentary {
 
     private final Consumer<String> tell;
     private final List<String> troubles;
@@ -18,17 +18,17 @@ final class Commentary {
      *
      * @param troubles the list to which {@link #note} adds
      */
-    Commentary(Consumer<String> tell, List<String> troubles, long beginNs) {
+    public Commentary(Consumer<String> tell, List<String> troubles, long beginNs) {
         this.tell = tell;
         this.troubles = troubles;
         this.beginNs = beginNs;
     }
 
-    void say(String line) {
+    public void say(String line) {
         tell.accept(String.format(Locale.ROOT, "[%5.1f s] %s", (System.nanoTime() - beginNs) / 1e9, line));
     }
 
-    void note(List<String> found) {
+    public void note(List<String> found) {
         found.forEach(this::say);
         troubles.addAll(found);
     }

@@ -128,6 +128,7 @@ final class CommandTable {
 
             REPORTS  | quorum bootstrap, quorum join-token, follow, restore, chaos run, chaos replay
             REPORTS  | link create
+            REPORTS  | chaos standby
             REPORTS  | bench produce, bench consume, bench end-to-end, bench failover, bench move, bench partitions
             REPORTS  | bench transactions, bench streams, bench queue, bench mixed, bench limit, bench compare
             REPORTS  | bench commits, bench rebalance, bench coordinator, bench link

@@ -7,11 +7,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /** The threads of one workload. */
-final class Workers {
+public final class Workers {
 
     /** The task of one thread, which runs until {@link #stopped}. */
     @FunctionalInterface
-    interface Work {
+    public interface Work {
         void run() throws Exception;
     }
 
@@ -22,12 +22,12 @@ final class Workers {
     private volatile boolean stopped;
 
     /** @param ease the factor by which every pause is multiplied */
-    Workers(String name, int ease) {
+    public Workers(String name, int ease) {
         this.name = name;
         this.ease = ease;
     }
 
-    void start(Work work) {
+    public void start(Work work) {
         threads.add(Thread.ofPlatform()
                 .name(name + "-" + threads.size())
                 .daemon(true)
@@ -43,12 +43,12 @@ final class Workers {
         }
     }
 
-    boolean stopped() {
+    public boolean stopped() {
         return stopped;
     }
 
     /** Waits for a time, or until the workload is stopped. */
-    void pause(Duration time) {
+    public void pause(Duration time) {
         if (!stopped) {
             LockSupport.parkNanos(time.toNanos() * ease);
         }
@@ -59,7 +59,7 @@ final class Workers {
      *
      * @throws IllegalStateException when one ended with an exception or does not end in time
      */
-    void stop(Duration timeout) throws InterruptedException {
+    public void stop(Duration timeout) throws InterruptedException {
         stopped = true;
         threads.forEach(LockSupport::unpark);
         long giveUp = System.nanoTime() + timeout.toNanos();
@@ -75,7 +75,7 @@ final class Workers {
     }
 
     /** Interrupts all threads, without waiting. */
-    void interrupt() {
+    public void interrupt() {
         stopped = true;
         threads.forEach(Thread::interrupt);
     }

@@ -1,0 +1,129 @@
+package io.barnabas.chaos.cluster;
+
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A long-distance line between the bridges of two networks. Each bridge has a TAP device, and this process carries the
+ * frames from one to the other after a delay, so the kernel needs no netem. While the line is cut, frames are dropped
+ * and the sender's kernel is not notified.
+ */
+final class DelayLine implements AutoCloseable {
+
+    private static final int TYPE = 12;
+    private static final short IPV4 = 0x0800;
+    private static final short ARP = 0x0806;
+    private static final int IPV4_DESTINATION = 30;
+    private static final int ARP_TARGET = 38;
+    private static final int SHORTEST_FRAME = ARP_TARGET + Integer.BYTES;
+    private static final int SUBNET_MASK = 0xFFFF_FF00;
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Duration delay;
+    private final TapDevice near;
+    private final TapDevice far;
+    private final List<Thread> threads = new ArrayList<>();
+    private volatile boolean cut;
+    private volatile boolean closed;
+
+    private record Frame(byte[] bytes, long dueNs) {}
+
+    /**
+     * Creates a line that is not connected yet.
+     *
+     * @param delay the delay in each direction
+     * @throws HostCommandException when the host has no TAP devices
+     */
+    DelayLine(Duration delay) {
+        this.delay = delay;
+        this.near = TapDevice.create();
+        try {
+            this.far = TapDevice.create();
+        } catch (HostCommandException e) {
+            near.close();
+            throw e;
+        }
+    }
+
+    /** Lets the nodes of two networks reach each other. */
+    void connect(Namespaces first, Namespaces second) {
+        first.attach(near.name(), second);
+        second.attach(far.name(), first);
+        carry(near, far, subnet(second));
+        carry(far, near, subnet(first));
+    }
+
+    void setCut(boolean cut) {
+        this.cut = cut;
+    }
+
+    private static int subnet(Network network) {
+        return ByteBuffer.wrap(InetAddress.ofLiteral(network.host(1)).getAddress())
+                        .getInt()
+                & SUBNET_MASK;
+    }
+
+    private void carry(TapDevice from, TapDevice to, int subnet) {
+        BlockingQueue<Frame> underWay = new LinkedBlockingQueue<>();
+        start(() -> {
+            while (!closed) {
+                from.read()
+                        .filter(frame -> !cut && isFor(subnet, frame))
+                        .ifPresent(frame -> underWay.add(new Frame(frame, System.nanoTime() + delay.toNanos())));
+            }
+        });
+        start(() -> deliver(underWay, to));
+    }
+
+    /** Broadcasts about a network's own addresses stay there, or the host would answer them on both bridges. */
+    private static boolean isFor(int subnet, byte[] bytes) {
+        if (bytes.length < SHORTEST_FRAME) {
+            return false;
+        }
+        ByteBuffer frame = ByteBuffer.wrap(bytes);
+        return switch (frame.getShort(TYPE)) {
+            case IPV4 -> (frame.getInt(IPV4_DESTINATION) & SUBNET_MASK) == subnet;
+            case ARP -> (frame.getInt(ARP_TARGET) & SUBNET_MASK) == subnet;
+            default -> false;
+        };
+    }
+
+    private static void deliver(BlockingQueue<Frame> underWay, TapDevice to) {
+        try {
+            while (true) {
+                Frame frame = underWay.take();
+                TimeUnit.NANOSECONDS.sleep(frame.dueNs() - System.nanoTime());
+                to.write(frame.bytes());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void start(Runnable work) {
+        threads.add(Thread.ofPlatform().name("delay-line").daemon(true).start(work));
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        near.remove();
+        far.remove();
+        try {
+            for (Thread thread : threads) {
+                thread.interrupt();
+                thread.join(END_TIMEOUT);
+            }
+            near.close();
+            far.close();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.barnabas.chaos.run.standby;
+
+import io.barnabas.chaos.rules.standby.LagSample;
+import io.barnabas.chaos.rules.standby.LagSample.Series;
+import io.barnabas.chaos.run.load.Workers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/** Asks a standby for its status and then for its ends, several times a second. */
+final class LagSampler {
+
+    private static final Duration PAUSE = Duration.ofMillis(300);
+
+    private final Workers workers = new Workers("lag", 1);
+    private final List<LagSample> samples = new CopyOnWriteArrayList<>();
+    private volatile boolean inFault;
+
+    /** Starts to take samples. */
+    LagSampler(Site standby, LinkCommands commands) {
+        workers.start(() -> {
+            while (!workers.stopped()) {
+                try {
+                    sample(standby, commands);
+                } catch (IllegalStateException e) {
+                    // A standby that has lost a node may not answer. The log of the commands has the failure.
+                }
+                workers.pause(PAUSE);
+            }
+        });
+    }
+
+    private void sample(Site standby, LinkCommands commands) {
+        long askedNs = System.nanoTime();
+        LinkCommands.Status status = commands.status(standby);
+        Map<TopicPartition, Long> ends = standby.ends(StandbyTopics.allPartitions());
+        String idle = StandbyTopics.IDLE.topic();
+        Map<TopicPartition, Long> idleEnds = ends.entrySet().stream()
+                .filter(end -> end.getKey().topic().equals(idle))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        boolean troubled = inFault;
+        samples.add(new LagSample(troubled ? Series.LINK_IN_FAULT : Series.LINK, askedNs, status.lagMs(), ends));
+        samples.add(
+                new LagSample(troubled ? Series.IDLE_IN_FAULT : Series.IDLE, askedNs, status.lagMs(idle), idleEnds));
+    }
+
+    void noteFault() {
+        inFault = true;
+    }
+
+    /** Returns the samples so far, and abandons the one under way. */
+    List<LagSample> stop() {
+        List<LagSample> taken = List.copyOf(samples);
+        workers.interrupt();
+        return taken;
+    }
+}

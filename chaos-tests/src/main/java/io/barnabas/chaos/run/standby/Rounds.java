@@ -1,0 +1,202 @@
+package io.barnabas.chaos.run.standby;
+
+import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.cluster.ClusterPair;
+import io.barnabas.chaos.rules.standby.LagSample;
+import io.barnabas.chaos.rules.standby.Logs;
+import io.barnabas.chaos.rules.standby.RecordId;
+import io.barnabas.chaos.rules.standby.Round;
+import io.barnabas.chaos.rules.standby.RoundPlan;
+import io.barnabas.chaos.rules.standby.Write;
+import io.barnabas.chaos.run.Commentary;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes one round after the other. A round begins and ends with working clients on the source, and a standby that
+ * has caught up. Its steps throw {@link IllegalStateException} when the clusters do not get there. For one thread.
+ */
+final class Rounds {
+
+    private final ClusterPair pair;
+    private final LinkCommands commands;
+    private final Commentary commentary;
+    private final long seed;
+    private final Map<String, Set<RecordId>> read = new ConcurrentHashMap<>();
+    private Site source;
+    private Site standby;
+    private @Nullable Clients clients;
+    private @Nullable LagSampler sampler;
+
+    /** The standby's records at the end of the previous round. */
+    private Logs mirrored = Logs.EMPTY;
+
+    /** The offsets of each group that the standby is known to have. */
+    private Map<String, Map<TopicPartition, Long>> floors = Map.of();
+
+    private Duration lastFailover = Duration.ZERO;
+
+    Rounds(ClusterPair pair, Site source, Site standby, LinkCommands commands, Commentary commentary, long seed) {
+        this.pair = pair;
+        this.source = source;
+        this.standby = standby;
+        this.commands = commands;
+        this.commentary = commentary;
+        this.seed = seed;
+    }
+
+    /** Creates the topics and the link, and starts the clients. */
+    void prepare() throws InterruptedException {
+        source.createTopics();
+        commands.create(standby, source);
+        clients = new Clients(source, 1, seed, read);
+        clients.awaitProgress();
+        floors = offsets(source);
+        awaitRecords();
+        awaitFloors();
+    }
+
+    Round run(RoundPlan plan) throws InterruptedException {
+        boolean drained = plan.kind() == RoundPlan.Kind.DRAIN;
+        commentary.say("round " + plan.number() + ", from " + source.name() + " to " + standby.name() + ": "
+                + plan.kind().text() + (plan.kind().cutsLine() && !pair.hasLine() ? " (there is no line)" : ""));
+        List<LagSample> lag = endSource(plan);
+
+        long begun = System.nanoTime();
+        Map<TopicPartition, Long> forks = commands.failover(standby, drained);
+        lastFailover = Duration.ofNanos(System.nanoTime() - begun);
+        commentary.say("    the failover took " + lastFailover.toMillis() + " ms");
+        clients().abandon();
+        List<Write> writes = clients().writes();
+        Site old = source;
+        source = standby;
+        standby = old;
+        pair.setCut(false);
+        old.cluster().members().forEach(id -> old.cluster().node(id).start());
+
+        Map<TopicPartition, Long> ends = source.ends(Clients.CONSUMED);
+        Map<String, Map<TopicPartition, Long>> starts = offsets(source);
+        clients = new Clients(source, plan.number() + 1, seed, read);
+        source.cluster().startMembers(commentary::say);
+        old.cluster().startMembers(commentary::say);
+        commentary.say("    " + old.name() + " serves");
+        commands.reverse(source);
+        commentary.say("    " + old.name() + " follows " + source.name());
+
+        clients.awaitProgress();
+        List<Round.Group> groups = groups(starts, ends);
+        floors = offsets(source);
+        Map<TopicPartition, Long> common = awaitRecords();
+        Round.Readings readings = new Round.Readings(mirrored, source.read(common), old.read(common), old.readLost());
+        mirrored = readings.follower();
+        awaitFloors();
+        return new Round(plan.number(), drained, writes, forks, readings, groups, lag);
+    }
+
+    /** Injects the faults. Returns the lag meanwhile. */
+    private List<LagSample> endSource(RoundPlan plan) throws InterruptedException {
+        LagSampler lag = sampler();
+        Thread.sleep(plan.calm());
+        lag.noteFault();
+        pair.setCut(plan.kind().cutsLine());
+        ChaosCluster hit = standby.cluster();
+        if (plan.kind().killsStandbyNode()) {
+            hit.node(plan.draw() % hit.members().size() + 1).kill();
+            // A majority fails over without the node. A single node has to come back first.
+            if (hit.members().size() == 1) {
+                hit.node(1).start();
+            }
+        }
+        Thread.sleep(plan.troubled());
+        if (plan.kind() == RoundPlan.Kind.DRAIN) {
+            floors = offsets(source);
+            pair.setCut(false);
+        } else {
+            ChaosCluster killed = source.cluster();
+            killed.members().parallelStream().forEach(id -> killed.node(id).kill());
+        }
+        if (hit.members().size() == 1) {
+            hit.startMembers(commentary::say);
+        }
+        sampler = null;
+        return lag.stop();
+    }
+
+    /** Waits until the standby has the records that the source has now, and returns their ends. */
+    private Map<TopicPartition, Long> awaitRecords() throws InterruptedException {
+        Map<TopicPartition, Long> ends = source.ends(StandbyTopics.allPartitions());
+        Await.until(
+                () -> standby.name() + " has the records up to " + ends,
+                () -> reaches(standby.ends(ends.keySet()), ends));
+        sampler();
+        return ends;
+    }
+
+    private void awaitFloors() throws InterruptedException {
+        Await.until(
+                () -> standby.name() + " has the groups' offsets " + floors,
+                () -> floors.entrySet().stream()
+                        .allMatch(floor -> reaches(standby.offsets(floor.getKey()), floor.getValue())));
+    }
+
+    private static boolean reaches(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> wanted) {
+        return wanted.entrySet().stream().allMatch(one -> offsets.getOrDefault(one.getKey(), -1L) >= one.getValue());
+    }
+
+    private static Map<String, Map<TopicPartition, Long>> offsets(Site site) {
+        Map<String, Map<TopicPartition, Long>> offsets = new HashMap<>();
+        Clients.GROUPS.forEach(group -> offsets.put(group, site.offsets(group)));
+        return offsets;
+    }
+
+    private List<Round.Group> groups(Map<String, Map<TopicPartition, Long>> starts, Map<TopicPartition, Long> ends) {
+        List<Round.Group> groups = new ArrayList<>();
+        for (String group : Clients.GROUPS) {
+            for (TopicPartition partition : Clients.CONSUMED) {
+                groups.add(new Round.Group(
+                        group,
+                        partition,
+                        floors.getOrDefault(group, Map.of()).getOrDefault(partition, 0L),
+                        starts.getOrDefault(group, Map.of()).getOrDefault(partition, -1L),
+                        ends.getOrDefault(partition, 0L),
+                        clients().reached(group, partition),
+                        read.getOrDefault(group, Set.of())));
+            }
+        }
+        return groups;
+    }
+
+    private Clients clients() {
+        return Objects.requireNonNull(clients);
+    }
+
+    /** Returns the sampler of the present standby, and starts it if necessary. */
+    private LagSampler sampler() {
+        if (sampler == null) {
+            sampler = new LagSampler(standby, commands);
+        }
+        return sampler;
+    }
+
+    Duration lastFailover() {
+        return lastFailover;
+    }
+
+    /** Ends the clients. */
+    void stop() throws InterruptedException {
+        if (sampler != null) {
+            sampler.stop();
+        }
+        if (clients != null) {
+            clients.abandon();
+        }
+    }
+}
