@@ -87,7 +87,8 @@ final class LinkCommands {
         JsonNode report = result.succeeded().json();
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (JsonNode one : report.required("partitions")) {
-            TopicPartition partition = new TopicPartition(one.required("topic").asText(), one.required("partition").asInt());
+            TopicPartition partition = new TopicPartition(
+                    one.required("topic").asText(), one.required("partition").asInt());
             number(one.required("end")).ifPresent(end -> ends.put(partition, end));
         }
         return ends;
@@ -110,7 +111,10 @@ final class LinkCommands {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Instant begun = Instant.now();
-        int exit = Barnabas.commandLine(words).setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(words);
+        int exit = Barnabas.commandLine(words)
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(words);
         Result result = new Result("barnabas " + String.join(" ", line), exit, out.toString(), err.toString());
         append(begun + " " + result.command() + "\n" + err + out + Instant.now() + " exit code " + exit + "\n\n");
         return result;
