@@ -1,6 +1,8 @@
 package io.barnabas.net.link.failover.rules;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,7 @@ public record FailoverReport(
         @Nullable Boolean sourceAnswers,
         @Nullable Long lagMs,
         @Nullable Long missingOffsets,
-        Map<String, @Nullable Long> ageMs,
+        @JsonSetter(contentNulls = Nulls.SET) Map<String, @Nullable Long> ageMs,
         List<String> losses,
         List<String> notes,
         List<Partition> partitions) {

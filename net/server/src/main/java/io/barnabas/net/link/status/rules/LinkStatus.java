@@ -1,6 +1,8 @@
 package io.barnabas.net.link.status.rules;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.barnabas.net.link.report.LinkProblem;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,7 @@ public record LinkStatus(
         @Nullable Long lagMs,
         @Nullable Long recordsBehind,
         @Nullable Long contactAgeMs,
-        Map<String, @Nullable Long> ageMs,
+        @JsonSetter(contentNulls = Nulls.SET) Map<String, @Nullable Long> ageMs,
         List<Problem> problems,
         List<Topic> topics) {
 
