@@ -114,8 +114,12 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
         Path login = Files.writeString(
                 directory.resolve("login.properties"),
                 ClientSettings.of(cluster.secureAddress(), cluster.authority(), user, PASSWORD));
-        return Run.of(
-                (line + " --bootstrap-server " + cluster.secureAddress() + " --client-config " + login).split(" "));
+        // Only the first node has a listener with logins, so a search for the registry would wait for the others.
+        String registry = line.startsWith("schema ")
+                ? " --schema-registry " + cluster.files().schemaRegistry().replace("http:", "https:")
+                : "";
+        return Run.of((line + registry + " --bootstrap-server " + cluster.secureAddress() + " --client-config " + login)
+                .split(" "));
     }
 
     void checkChanges() throws Exception {

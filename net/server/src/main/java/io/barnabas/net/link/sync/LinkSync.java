@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -197,8 +198,18 @@ final class LinkSync {
         try {
             work.accept(round);
         } catch (RuntimeException e) {
-            fail(task, e);
-            return;
+            if (!(e instanceof ClusterException answer && answer.isCausedBy(UnknownTopicOrPartitionException.class))) {
+                fail(task, e);
+                return;
+            }
+            // A topic was created or deleted during the round.
+            round.delays()
+                    .add(new LinkProblem(
+                            Kind.OTHER,
+                            "The source's brokers disagree on which topics exist, so the " + task.noun
+                                    + " are not up to date.",
+                            "Check the source's brokers."));
+            states.getOrDefault(task, State.NEW).problems().forEach(round.problems()::add);
         }
         State before = states.getOrDefault(task, State.NEW);
         boolean isDelayed = !round.delays().isEmpty();

@@ -212,9 +212,9 @@ public record FailoverRule(
         sentences.add(age("groups", "Group offsets") + "; consumers read again what they have processed since.");
         sentences.add(age("users", "Users") + "; " + age("acls", "ACLs") + "; " + age("quotas", "quotas") + ".");
         if (before.ageMs().containsKey("schemas")) {
-            sentences.add(
-                    age("schemas", "Schemas") + "; records may refer to schemas that have not arrived, whose ids the"
-                            + " registry here will assign again.");
+            sentences.add(age("schemas", "Schemas")
+                    + "; records may refer to schemas that have not arrived. The registry here"
+                    + " skips ids, so that theirs are not assigned again.");
         }
         return sentences;
     }
