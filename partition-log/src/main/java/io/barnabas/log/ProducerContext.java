@@ -1,6 +1,7 @@
 package io.barnabas.log;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
@@ -8,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 public interface ProducerContext {
 
     /** The context of a batch that belongs to no transaction, from a producer that the node does not know. */
-    ProducerContext NONE = plain(OptionalLong.empty(), Optional.empty());
+    ProducerContext NONE = plain(OptionalLong.empty(), OptionalInt.empty());
 
     /**
      * Has the coordinator of the producer's transaction note the partition, before any batch of the transaction is stored in
@@ -26,34 +27,26 @@ public interface ProducerContext {
         return OptionalLong.empty();
     }
 
-    /** The terms of a copied batch that this node has fetched itself; empty for the batch of a client. */
-    default Optional<Mirrored> mirrored() {
-        return Optional.empty();
+    /** The only leader epoch in which the batch may be stored; empty for any. */
+    default OptionalInt expectedLeaderEpoch() {
+        return OptionalInt.empty();
     }
-
-    /**
-     * The terms on which a leader appends the batches that it fetches from another cluster.
-     *
-     * @param leaderEpoch the only epoch in which they are stored: under another leader, clients may have written to the log
-     * @param maxBatchBytes replaces {@code max.message.bytes}, which may have been higher when the other cluster took the batch
-     */
-    record Mirrored(int leaderEpoch, int maxBatchBytes) {}
 
     /** Returns the context of a batch that is stored at this offset or not at all. */
     static ProducerContext at(long offset) {
-        return plain(OptionalLong.of(offset), Optional.empty());
+        return plain(OptionalLong.of(offset), OptionalInt.empty());
     }
 
-    /** Returns the context of copied batches that this node has fetched itself. */
-    static ProducerContext of(Mirrored mirrored) {
-        return plain(OptionalLong.empty(), Optional.of(mirrored));
+    /** Returns the context of a batch that is stored in this leader epoch or not at all. */
+    static ProducerContext inEpoch(int leaderEpoch) {
+        return plain(OptionalLong.empty(), OptionalInt.of(leaderEpoch));
     }
 
-    private static ProducerContext plain(OptionalLong expectedOffset, Optional<Mirrored> mirrored) {
+    private static ProducerContext plain(OptionalLong expectedOffset, OptionalInt expectedLeaderEpoch) {
         return new ProducerContext() {
             @Override
-            public Optional<Mirrored> mirrored() {
-                return mirrored;
+            public OptionalInt expectedLeaderEpoch() {
+                return expectedLeaderEpoch;
             }
 
             @Override

@@ -97,16 +97,15 @@ class PartitionReplicationTest {
             assertThat(append(leader, third)).isEqualTo(new AppendOutcome.Appended(2, 0));
             assertThat(Batches.readAll(leader)).containsExactly("0=a", "2=c");
 
-            ByteBuffer large = copied(3, "d".repeat(LogConfig.DEFAULT.maxMessageBytes()));
+            ByteBuffer fourth = copied(3, "d");
             int epoch = leader.leadership().epoch();
-            assertRefused(append(leader, large), AppendRefusal.TOO_LARGE);
-            assertRefused(mirror(leader, large, epoch - 1), AppendRefusal.NOT_LEADER);
-            assertThat(mirror(leader, large, epoch)).isEqualTo(new AppendOutcome.Appended(3, 0));
+            assertRefused(mirror(leader, fourth, epoch - 1), AppendRefusal.NOT_LEADER);
+            assertThat(mirror(leader, fourth, epoch)).isEqualTo(new AppendOutcome.Appended(3, 0));
         }
     }
 
     private static AppendOutcome mirror(PartitionReplica leader, ByteBuffer batch, int leaderEpoch) {
-        ProducerContext context = ProducerContext.of(new ProducerContext.Mirrored(leaderEpoch, batch.remaining()));
+        ProducerContext context = ProducerContext.inEpoch(leaderEpoch);
         return leader.append(batch, PartitionReplica.Acks.MAJORITY, context, () -> {})
                 .join();
     }

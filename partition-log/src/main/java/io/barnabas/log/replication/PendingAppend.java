@@ -44,10 +44,8 @@ record PendingAppend(
     SequenceCheck check(ProducerLedger producers, Optional<TransactionPermit> permit, int leaderEpoch, long endOffset) {
         return switch (origin) {
             case Origin.Client client
-            when client.producer()
-                    .mirrored()
-                    .filter(mirrored -> mirrored.leaderEpoch() != leaderEpoch)
-                    .isPresent() -> new SequenceCheck.Early("the batch was fetched in an earlier leader epoch");
+            when client.producer().expectedLeaderEpoch().orElse(leaderEpoch) != leaderEpoch ->
+new SequenceCheck.Early("the batch was meant for another leader epoch");
             case Origin.Client client when batch.header().isCopied() -> place(batch.header(), endOffset);
             case Origin.Client client
             when client.producer().expectedOffset().orElse(endOffset) != endOffset ->

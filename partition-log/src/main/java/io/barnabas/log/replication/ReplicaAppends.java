@@ -29,11 +29,7 @@ final class ReplicaAppends {
 
     CompletableFuture<AppendOutcome> append(
             ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable release) {
-        Optional<ProducerContext.Mirrored> mirrored = producer.mirrored();
-        LogConfig config = mirrored.isEmpty()
-                ? replica.config()
-                : replica.config().withMaxMessageBytes(mirrored.get().maxBatchBytes());
-        CompletableFuture<AppendOutcome> appended = intake.take(batch, config, validator, valid -> {
+        CompletableFuture<AppendOutcome> appended = intake.take(batch, replica.config(), validator, valid -> {
             PendingAppend pending = new PendingAppend(
                     valid,
                     new PendingAppend.Origin.Client(producer),

@@ -52,9 +52,7 @@ public final class LinkFetchers implements AutoCloseable {
 
     public LinkFetchers(Broker broker) {
         this.broker = broker;
-        int maxBatchBytes = TopicConfigs.largestBatch(
-                TopicConfigs.MESSAGE_MAX_BYTES.in(broker.settings().explicit()));
-        this.shared = new LocalCopy.Shared(broker, new MetadataBarrier(broker.quorum()), reads, maxBatchBytes);
+        this.shared = new LocalCopy.Shared(broker, new MetadataBarrier(broker.quorum()), reads);
         broker.linkReporters()
                 .reportPartitionsWith(name -> Optional.ofNullable(fetches.get(name))
                         .map(LinkFetch::reports)

@@ -48,7 +48,7 @@ final class LocalCopy implements Destination {
      *
      * @param reads the thread that reads logs
      */
-    record Shared(Broker broker, MetadataBarrier barrier, Executor reads, int maxBatchBytes) {}
+    record Shared(Broker broker, MetadataBarrier barrier, Executor reads) {}
 
     private final Shared shared;
     private final Broker broker;
@@ -75,7 +75,7 @@ final class LocalCopy implements Destination {
         this.topicId = topic.id();
         this.replica = replica;
         this.leaderEpoch = leaderEpoch;
-        this.context = ProducerContext.of(new ProducerContext.Mirrored(leaderEpoch, shared.maxBatchBytes()));
+        this.context = ProducerContext.inEpoch(leaderEpoch);
         String sourceId = link.mirror(topicId).map(MirrorTopic::sourceTopicId).orElse("");
         this.partition = new MirrorPartition(
                 new TopicPartition(topic.name(), replica.partition()),
