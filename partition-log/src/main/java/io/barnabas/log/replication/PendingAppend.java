@@ -45,7 +45,7 @@ record PendingAppend(
         return switch (origin) {
             case Origin.Client client
             when client.producer().expectedLeaderEpoch().orElse(leaderEpoch) != leaderEpoch ->
-new SequenceCheck.Early("the batch was meant for another leader epoch");
+                new SequenceCheck.Early("the batch was meant for another leader epoch");
             case Origin.Client client when batch.header().isCopied() -> place(batch.header(), endOffset);
             case Origin.Client client
             when client.producer().expectedOffset().orElse(endOffset) != endOffset ->

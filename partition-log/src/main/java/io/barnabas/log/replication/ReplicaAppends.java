@@ -7,7 +7,6 @@ import io.barnabas.log.ProducerContext;
 import io.barnabas.log.RecordValidator;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchHeader;
-import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.log.rules.TransactionMarker;
 import java.nio.ByteBuffer;

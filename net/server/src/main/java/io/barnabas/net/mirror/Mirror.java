@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class Mirror implements AutoCloseable {
 
     private static final long REFRESH_MS = 3_000;
-    private static final long RETRY_MS = 500;
+    private static final long RETRY_MS = 100;
     private static final long PAUSE_MS = 50;
 
     private final String name;
@@ -97,11 +97,15 @@ public final class Mirror implements AutoCloseable {
 
     private void run() {
         try {
-            boolean isAsked = false;
+            boolean isInDoubt = false;
+            long retryMs = RETRY_MS;
             while (true) {
-                boolean isComplete = locate(isAsked);
+                boolean isComplete = locate(isInDoubt);
+                long waitMs = isComplete ? REFRESH_MS : retryMs;
+                // A deleted topic or a wrong password may last, and must not keep the source busy.
+                retryMs = isComplete ? RETRY_MS : Math.min(2 * retryMs, REFRESH_MS);
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
-                isAsked = wakeUps.tryAcquire(isComplete ? REFRESH_MS : RETRY_MS, TimeUnit.MILLISECONDS) || !isComplete;
+                isInDoubt = wakeUps.tryAcquire(waitMs, TimeUnit.MILLISECONDS) || waitMs < REFRESH_MS;
                 wakeUps.drainPermits();
             }
         } catch (InterruptedException e) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A reason why a partition is not copied, or copied slowly.
  *
- * @param reason a phrase without the partition's name and without a full stop
+ * @param reason a phrase or a sentence, without the partition's name
  */
 public record MirrorProblem(
         Kind kind, String reason, @Nullable Throwable cause) {
@@ -42,7 +42,7 @@ public record MirrorProblem(
     static MirrorProblem of(Errors error) {
         return new MirrorProblem(
                 error.exception() instanceof AuthorizationException ? Kind.NOT_AUTHORIZED : Kind.SOURCE_ERROR,
-                "the other cluster answers with " + error.name(),
+                error.message(),
                 error.exception());
     }
 

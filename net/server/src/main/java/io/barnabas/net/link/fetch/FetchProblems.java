@@ -28,8 +28,9 @@ final class FetchProblems {
     }
 
     static LinkProblem of(Link link, MirrorProblem problem) {
-        String reason = problem.reason().replace("the other cluster", "the source");
-        String text = Character.toUpperCase(reason.charAt(0)) + reason.substring(1) + (reason.endsWith(".") ? "" : ".");
+        String reason =
+                problem.reason().replace("the other cluster", "the source").replaceFirst("\\.$", "");
+        String text = Character.toUpperCase(reason.charAt(0)) + reason.substring(1) + ".";
         return switch (problem.kind()) {
             case UNREACHABLE ->
                 Optional.ofNullable(problem.cause())
@@ -83,7 +84,7 @@ final class FetchProblems {
             case DESTINATION ->
                 new LinkProblem(
                         Kind.WRITE_FAILED,
-                        "This cluster cannot store the records: " + reason + (reason.endsWith(".") ? "" : "."),
+                        "This cluster cannot store the records: " + reason + ".",
                         writeAdvice(problem));
         };
     }

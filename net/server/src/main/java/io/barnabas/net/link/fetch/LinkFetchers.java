@@ -4,7 +4,6 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.Links;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.Broker;
 import java.util.HashMap;
 import java.util.List;
