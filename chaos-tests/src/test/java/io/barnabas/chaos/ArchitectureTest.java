@@ -45,7 +45,7 @@ class ArchitectureTest {
                         | balance         | kafka config client text (root)
                         | health          | backup kafka config client security.access text link.status link.report
                         | backup          | kafka storage config client security.access (root)
-                        | schema          | topic kafka config security.access (root) schema.cache schema.rules
+                        | schema          | topic kafka mirror config security.access (root) schema.cache schema.rules
                         |                 | schema.format
                         | share           | topic kafka config
                         | transaction     | kafka proto (root)

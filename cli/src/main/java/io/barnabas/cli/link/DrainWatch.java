@@ -10,6 +10,7 @@ import io.barnabas.net.link.failover.rules.DrainProgress;
 import io.barnabas.net.link.failover.rules.FailoverReport;
 import io.barnabas.net.link.message.LinkException;
 import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkRequest.Action;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -25,9 +26,9 @@ record DrainWatch(LinkClient client, String link, Progress progress) {
         UUID id = UUID.randomUUID();
         long startNs = System.nanoTime();
         Set<String> printed = new HashSet<>();
-        while (true) {
+        for (boolean hasBegun = false; ; hasBegun = true) {
             long leftMs = timeout.toMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-            DrainProgress state = ask(new DrainOrder(id, leftMs, compareLast, isDryRun), !printed.isEmpty());
+            DrainProgress state = ask(new DrainOrder(id, leftMs, compareLast, isDryRun), hasBegun);
             state.lines().stream().filter(printed::add).map(Controls::shown).forEach(progress.out()::println);
             progress.out().flush();
             if (state.report() != null) {
@@ -47,7 +48,11 @@ record DrainWatch(LinkClient client, String link, Progress progress) {
 
     private DrainProgress ask(DrainOrder order, boolean hasBegun) {
         try {
-            return client.ask(LinkRequest.of(LinkRequest.Action.DRAIN, link, order), DrainProgress.class);
+            DrainProgress known = hasBegun
+                    ? client.ask(LinkRequest.of(Action.DRAIN_PROGRESS, link, order.id()), DrainProgress.Lookup.class)
+                            .progress()
+                    : null;
+            return known != null ? known : client.ask(LinkRequest.of(Action.DRAIN, link, order), DrainProgress.class);
         } catch (CommandFailedException e) {
             if (!hasBegun || e.isCausedBy(LinkException.class)) {
                 throw e;

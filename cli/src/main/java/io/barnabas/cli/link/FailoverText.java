@@ -89,11 +89,15 @@ final class FailoverText {
     }
 
     /** Fails when a leader refuses producers, or when a drain cannot show that it has lost nothing. */
-    static void requireSuccess(FailoverReport report) {
+    static void requireSuccess(FailoverReport report, boolean isDrain) {
         List<String> closed = report.blockedBy(Obstacle.NOT_OPEN);
         if (!closed.isEmpty()) {
             throw new CommandFailedException("the link has failed over, but " + Words.some(closed) + " did not take"
                     + " writes in time; run the command again, or see 'barnabas status'");
+        }
+        if (isDrain && report.outcome() != Outcome.DRAINED) {
+            throw new CommandFailedException(
+                    "the link had failed over before, so this drain cannot show that nothing is lost");
         }
         Long missing = report.missingOffsets();
         if (report.outcome() == Outcome.DRAINED && (missing == null || missing > 0)) {

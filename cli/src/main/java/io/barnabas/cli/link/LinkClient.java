@@ -34,8 +34,15 @@ public final class LinkClient {
 
     private final ClusterClient cluster;
     private final Admin admin;
+    private final Duration answerTimeout;
 
     public LinkClient(ClusterClient cluster, Admin admin) {
+        this(cluster, admin, ANSWER_TIMEOUT);
+    }
+
+    /** @param answerTimeout the time after which a node counts as hanging, and another one is asked */
+    public LinkClient(ClusterClient cluster, Admin admin, Duration answerTimeout) {
+        this.answerTimeout = answerTimeout;
         this.cluster = cluster;
         this.admin = admin;
     }
@@ -109,7 +116,7 @@ public final class LinkClient {
 
     private <T> T send(Node node, LinkRequest request, Class<T> type) throws IOException {
         ApiMessage message = LinkMessages.request(request);
-        try (KafkaConnection connection = cluster.connect(node, ANSWER_TIMEOUT)) {
+        try (KafkaConnection connection = cluster.connect(node, answerTimeout)) {
             ApiMessage response =
                     connection.call(ApiKeys.forId(message.apiKey()), LinkMessages.VERSION, message, ApiMessage.class);
             return LinkMessages.answerIn(response)

@@ -48,6 +48,11 @@ final class LinkFailoverCommand implements Runnable {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
     private static final long DEFAULT_COMPARE_LAST = 1_000;
 
+    /** The times after which the request is repeated at another node. A drain answers at once, with its progress. */
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final Duration DRAIN_ANSWER_TIMEOUT = Duration.ofSeconds(5);
+
     @Spec
     private CommandSpec spec;
 
@@ -94,14 +99,15 @@ final class LinkFailoverCommand implements Runnable {
         validate();
         FailoverReport report;
         try (Admin admin = cluster.admin()) {
-            LinkClient client = new LinkClient(cluster, admin);
-            report = drain ? drain(client) : failOver(client);
+            report = drain
+                    ? drain(new LinkClient(cluster, admin, DRAIN_ANSWER_TIMEOUT))
+                    : failOver(new LinkClient(cluster, admin, ANSWER_TIMEOUT));
         }
         if (output.isJson()) {
             Output.json(spec.commandLine().getOut(), report);
         }
         FailoverText.print(report, output.messages());
-        FailoverText.requireSuccess(report);
+        FailoverText.requireSuccess(report, drain && !confirmation.isDryRun());
     }
 
     private void validate() {
@@ -144,7 +150,7 @@ final class LinkFailoverCommand implements Runnable {
             // Without a cause the client has given up its attempts; otherwise the cause is a refusal or a failed
             // lookup.
             boolean isUncertain = e.getCause() == null || (e.isTransient() && !e.isCausedBy(LinkException.class));
-            if (order.isDryRun() || !isUncertain) {
+            if (order.dryRun() || !isUncertain) {
                 throw e;
             }
             throw new CommandFailedException(

@@ -128,7 +128,8 @@ class FailoverTest {
                         .get())
                 .containsEntry(partition, new OffsetAndMetadata(7));
         STANDBY.write(partition, 11, 12);
-        assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("has moved to cluster");
+        assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("move to cluster");
+        assertThat(STANDBY.succeed("link failover drained --drain")).contains("Nothing is lost", "failed over before");
     }
 
     private static CompletableFuture<Run> inBackground(String line) {

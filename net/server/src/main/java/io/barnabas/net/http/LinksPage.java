@@ -52,7 +52,7 @@ final class LinksPage implements Page {
             throw new RefusedException(answer.retriable() ? 503 : 409, answer.error());
         }
         if (request.action() == Action.FAIL_OVER
-                && !request.body(FailoverOrder.class).isDryRun()
+                && !request.body(FailoverOrder.class).dryRun()
                 && answer.get(FailoverReport.class).outcome() == FailoverReport.Outcome.DRY_RUN) {
             throw new RefusedException(409, "nothing was changed: the source answers, and that was not confirmed");
         }

@@ -94,6 +94,7 @@ public final class LinkService implements AutoCloseable {
             case RESUME -> control.setPaused(name, false);
             case FAIL_OVER -> failovers(name).failOver(name, request.body(FailoverOrder.class));
             case DRAIN -> failovers(name).drain(name, request.body(DrainOrder.class));
+            case DRAIN_PROGRESS -> failovers(name).drainProgress(name, request.body(UUID.class));
             case MIRROR_LEADERS -> parts().failovers().ledPartitions(name, request.body(MirrorLeaders.Question.class));
             case REVERSE -> new ReverseRequests(broker).begin(name, request.body(ReverseMessages.Order.class));
             case REVERSE_PROGRESS -> new ReverseRequests(broker).progress(name, parts().reverser());

@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.Causes;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.mirror.rules.DrainMark;
 import io.barnabas.net.schema.cache.ParserCache;
 import io.barnabas.net.schema.rules.LastingAnswers;
 import io.barnabas.net.schema.rules.Parsers;
@@ -228,8 +229,11 @@ public final class SchemaRegistry {
                     .owner(topic.id())
                     .map(link -> "link failover " + link.name())
                     .orElse("follow --finish");
-            throw RegistryError.NOT_PERMITTED.because("The registry is read-only while " + TOPIC.name()
-                    + " follows another cluster; 'barnabas " + command + "' ends that.");
+            throw RegistryError.NOT_PERMITTED.because(
+                    DrainMark.refusal(TOPIC.name(), TopicConfigs.FOLLOWS.in(topic.configs()))
+                            .map(reason -> "The registry is read-only: " + reason + ".")
+                            .orElse("The registry is read-only while " + TOPIC.name()
+                                    + " follows another cluster; 'barnabas " + command + "' ends that."));
         }
         return topic;
     }

@@ -97,7 +97,7 @@ final class Drain {
         while (true) {
             Link link = link();
             if (link.state() == Link.State.FAILED_OVER) {
-                return proposal == null ? failover.repeated(link) : report(link, proposal);
+                return proposal == null ? repeated(link) : report(link, proposal);
             }
             session.check();
             try {
@@ -114,6 +114,20 @@ final class Drain {
                 retry("another attempt: " + Causes.message(e));
             }
         }
+    }
+
+    /** Reports an earlier failover: as a drain if the source is still closed for this link, and otherwise as any other. */
+    FailoverReport repeated(Link link) {
+        List<String> topics = topics(link);
+        boolean wasDrained;
+        try {
+            wasDrained = !topics.isEmpty() && source.marked(topics).containsAll(topics);
+        } catch (ClusterException e) {
+            wasDrained = false;
+        }
+        return wasDrained
+                ? report(link, new Proposal(failover.lastCheckpoint(link), List.of("The link had failed over before.")))
+                : failover.repeated(link);
     }
 
     private void retry(String what) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class DrainSession {
 
     /** The silence after which the command counts as gone. */
-    private static final Duration LEASE = Duration.ofSeconds(8);
+    private static final Duration LEASE = Duration.ofSeconds(10);
 
     private static final Duration NOTICE_PAUSE = Duration.ofSeconds(5);
     private static final long POLL_MS = 300;

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,9 +82,23 @@ final class Drains implements AutoCloseable {
     }
 
     /** Begins the drain of an order unless it runs already, and returns its progress. */
-    DrainProgress poll(String name, DrainOrder order) {
+    DrainProgress begin(String name, DrainOrder order) {
         requireLeader();
-        DrainProgress progress = session(failover.link(name), order).poll();
+        return poll(session(failover.link(name), order));
+    }
+
+    Optional<DrainProgress> progress(String name, UUID id) {
+        return find(slot(failover.link(name)), id).map(this::poll);
+    }
+
+    private synchronized Optional<DrainSession> find(Slot slot, UUID id) {
+        return Stream.of(slot.drain, slot.rehearsal)
+                .filter(session -> session != null && session.order().id().equals(id))
+                .findFirst();
+    }
+
+    private DrainProgress poll(DrainSession session) {
+        DrainProgress progress = session.poll();
         if (progress.report() == null) {
             // The next leader goes on with a drain that this node has had to give up.
             requireLeader();
@@ -103,7 +118,7 @@ final class Drains implements AutoCloseable {
 
     private synchronized DrainSession session(Link link, DrainOrder order) {
         Slot slot = slot(link);
-        DrainSession known = order.isDryRun() ? slot.rehearsal : slot.drain;
+        DrainSession known = order.dryRun() ? slot.rehearsal : slot.drain;
         if (known != null && known.order().id().equals(order.id())) {
             return known;
         }
@@ -111,7 +126,7 @@ final class Drains implements AutoCloseable {
             throw LinkException.unavailable("another drain of link '" + link.name() + "' is under way");
         }
         DrainSession session = new DrainSession(order, this::leads);
-        if (order.isDryRun()) {
+        if (order.dryRun()) {
             slot.rehearsal = session;
         } else {
             slot.drain = session;
@@ -127,11 +142,7 @@ final class Drains implements AutoCloseable {
 
     private void run(Link link, Slot slot, DrainSession session) {
         try {
-            if (link.state() == Link.State.FAILED_OVER) {
-                session.succeed(failover.repeated(link));
-            } else {
-                drain(link, slot, session);
-            }
+            drain(link, slot, session);
         } catch (RuntimeException e) {
             session.fail(reason(e));
         }
@@ -140,7 +151,11 @@ final class Drains implements AutoCloseable {
     private void drain(Link link, Slot slot, DrainSession session) {
         try (SourceTopics source = source(link)) {
             Drain drain = new Drain(broker, failover, link, source, session, () -> synchronizer.apply(link.name()));
-            if (session.order().isDryRun()) {
+            if (link.state() == Link.State.FAILED_OVER) {
+                session.succeed(drain.repeated(link));
+                return;
+            }
+            if (session.order().dryRun()) {
                 session.succeed(drain.rehearse());
                 return;
             }
@@ -168,7 +183,7 @@ final class Drains implements AutoCloseable {
     /** Undoes a drain, and returns a sentence about the state in which it leaves both clusters. */
     private String giveUp(Link link, SourceTopics source, Drain drain) {
         if (source.closed().isEmpty() && !drain.hasProposed()) {
-            return "Nothing was changed";
+            return "The link has not failed over";
         }
         try {
             requireLeader();

@@ -73,12 +73,12 @@ final class Failover {
             return repeated(link);
         }
         SourceProbe probe = new SourceProbe(link);
-        boolean needsProbe = order.isDryRun() || !order.isConfirmed();
+        boolean needsProbe = order.dryRun() || !order.isConfirmed();
         if (needsProbe) {
             probe.await();
         }
         LinkStatus before = status(link);
-        if (needsProbe && (order.isDryRun() || probe.answers(before))) {
+        if (needsProbe && (order.dryRun() || probe.answers(before))) {
             return rehearse(link, before).report(Outcome.DRY_RUN, probe.answers(before), List.of());
         }
         LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), true, System.currentTimeMillis()));
@@ -99,17 +99,21 @@ final class Failover {
         return new FailoverRule(status, link.definition().topics(), partitions(link), ends(led), led);
     }
 
-    /** Reports an earlier failover, with what the link's last checkpoint says about that moment. */
+    /** Reports an earlier failover. */
     FailoverReport repeated(Link link) {
-        Link before = link.withState(Link.State.PAUSED, link.stateSinceMs(), link.epoch());
-        LinkStatus stored = LinkStatusRule.status(
-                LinkLayout.of(broker.quorum().image(), before, Long.MAX_VALUE), Map.of(), link.stateSinceMs());
-        return awaitWritable(link, stored)
+        return awaitWritable(link, lastCheckpoint(link))
                 .report(
                         Outcome.ALREADY_FAILED_OVER,
                         null,
                         List.of("These figures are from the link's last checkpoint. The node that made the failover has"
                                 + " logged more exact ones."));
+    }
+
+    /** Returns the status of a link just before its failover, as far as its checkpoint shows it. */
+    LinkStatus lastCheckpoint(Link link) {
+        Link before = link.withState(Link.State.PAUSED, link.stateSinceMs(), link.epoch());
+        return LinkStatusRule.status(
+                LinkLayout.of(broker.quorum().image(), before, Long.MAX_VALUE), Map.of(), link.stateSinceMs());
     }
 
     LinkStatus status(Link link) {
@@ -169,7 +173,10 @@ final class Failover {
 
     /** Logs a report, since the command that has asked for it may be gone. */
     static FailoverReport logged(FailoverReport report) {
-        LOG.warn("link {} has failed over. {}", report.link(), String.join(" ", report.losses()));
+        LOG.warn(
+                "link {} has failed over. {}",
+                report.link(),
+                report.losses().isEmpty() ? "Nothing is lost." : String.join(" ", report.losses()));
         return report;
     }
 }

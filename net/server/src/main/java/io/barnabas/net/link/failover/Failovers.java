@@ -6,6 +6,7 @@ import io.barnabas.net.link.failover.rules.DrainProgress;
 import io.barnabas.net.link.failover.rules.FailoverOrder;
 import io.barnabas.net.link.failover.rules.FailoverReport;
 import io.barnabas.net.link.report.SyncReport;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -37,7 +38,11 @@ public final class Failovers implements AutoCloseable {
     }
 
     public DrainProgress drain(String link, DrainOrder order) {
-        return drains.poll(link, order);
+        return drains.begin(link, order);
+    }
+
+    public DrainProgress.Lookup drainProgress(String link, UUID id) {
+        return new DrainProgress.Lookup(drains.progress(link, id).orElse(null));
     }
 
     public MirrorLeaders.Answer ledPartitions(String link, MirrorLeaders.Question question) {

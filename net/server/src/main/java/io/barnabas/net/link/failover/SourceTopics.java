@@ -82,7 +82,15 @@ final class SourceTopics implements AutoCloseable {
 
     /** Fails unless the link's source, and no other cluster, answers at its addresses. */
     void requireSource() {
-        String found = cluster.get(admin.describeCluster().clusterId());
+        String found;
+        try {
+            found = cluster.get(admin.describeCluster().clusterId());
+        } catch (ClusterException e) {
+            throw e.isTransient()
+                    ? LinkException.refused("the source at " + cluster.bootstrap()
+                            + " does not answer, and a drain needs it;" + " if it is lost, fail over without --drain")
+                    : e;
+        }
         if (!found.equals(link.source().clusterId())) {
             throw LinkException.refused("cluster " + found + " answers at " + cluster.bootstrap() + ", not the source");
         }

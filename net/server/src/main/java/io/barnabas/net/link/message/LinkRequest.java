@@ -34,6 +34,8 @@ public record LinkRequest(Action action, String name, JsonNode body) {
         FAIL_OVER(true, false),
         /** {@code DrainOrder}; {@code DrainProgress}. */
         DRAIN(true, false),
+        /** The id of a {@code DrainOrder}; {@code DrainProgress.Lookup}. */
+        DRAIN_PROGRESS(false, false),
         /** {@code MirrorLeaders.Question}; {@code MirrorLeaders.Answer}. The node that fails over asks the others. */
         MIRROR_LEADERS(false, true),
         /** {@link ReverseMessages.Order}; {@link ReverseMessages.Plan}. For the old cluster. */

@@ -24,7 +24,7 @@ public final class DrainMark {
         return at < 0
                 ? Optional.empty()
                 : Optional.of(
-                        "topic '" + topic + "' was closed by 'barnabas link failover --drain' and has moved to cluster "
+                        "'barnabas link failover --drain' has closed topic '" + topic + "' for its move to cluster "
                                 + follows.substring(0, at)
                                 + "; write to that cluster. If the failover was given up, 'barnabas topic"
                                 + " alter " + topic + " --unset follows' opens the topic here");

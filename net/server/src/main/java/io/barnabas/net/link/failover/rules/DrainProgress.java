@@ -15,6 +15,9 @@ public record DrainProgress(
         @Nullable FailoverReport report,
         @Nullable String failure) {
 
+    /** The answer to a question about a drain, which is null when the node does not know it. */
+    public record Lookup(@Nullable DrainProgress progress) {}
+
     /** The offsets that a step has passed, of all that it has to pass. */
     public record Measure(String activity, long offsets, long totalOffsets, long bytes) {}
 }

@@ -5,4 +5,4 @@ package io.barnabas.net.link.failover.rules;
  *
  * @param isConfirmed whether to fail over although the source answers
  */
-public record FailoverOrder(boolean isDryRun, boolean isConfirmed) {}
+public record FailoverOrder(boolean dryRun, boolean isConfirmed) {}

@@ -50,6 +50,9 @@ public record FailoverRule(
         losses.add(
                 "Transactions that span partitions may be incomplete here, because each partition is copied on its own.");
         problems(false).forEach(losses::add);
+        if (before.state() == LinkStatus.State.PAUSED) {
+            losses.add("It is unknown whether there are topics that the link could not mirror.");
+        }
         losses.addAll(otherSubjects());
         return new FailoverReport(
                 before.name(),
