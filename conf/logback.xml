@@ -46,6 +46,7 @@
   <logger name="org.apache.kafka" level="WARN"/>
   <!-- The clients of a link would log every attempt to reach its source. The link reports the failure once. -->
   <logger name="org.apache.kafka.clients.NetworkClient" level="OFF"/>
+  <logger name="org.apache.kafka.common.network.Selector" level="OFF"/>
   <logger name="org.apache.kafka.clients.admin" level="OFF"/>
 
   <root level="WARN">

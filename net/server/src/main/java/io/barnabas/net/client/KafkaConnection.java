@@ -9,11 +9,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.ClientRequest;
 import org.apache.kafka.clients.ClientResponse;
-import org.apache.kafka.clients.ClientUtils;
-import org.apache.kafka.clients.DefaultHostResolver;
 import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.clients.NetworkClientUtils;
@@ -28,7 +25,6 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
  * A connection to one node that sends one request at a time, on the calling thread. It is for requests that Java's
@@ -59,22 +55,7 @@ public final class KafkaConnection implements Closeable {
         own.putIfAbsent(AdminClientConfig.RECEIVE_BUFFER_CONFIG, -1);
         own.putIfAbsent(AdminClientConfig.SEND_BUFFER_CONFIG, -1);
         AdminClientConfig config = new AdminClientConfig(own);
-        this.client = ClientUtils.createNetworkClient(
-                config,
-                config.getList(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG),
-                config.getString(AdminClientConfig.CLIENT_ID_CONFIG),
-                metrics,
-                "connection",
-                new LogContext(),
-                new ApiVersions(),
-                Time.SYSTEM,
-                1,
-                timeoutMs,
-                null,
-                new ManualMetadataUpdater(List.of(node)),
-                new DefaultHostResolver(),
-                null,
-                null);
+        this.client = BoundedClients.network(config, new ManualMetadataUpdater(List.of(node)), metrics, timeoutMs);
         try {
             if (!NetworkClientUtils.awaitReady(client, node, Time.SYSTEM, timeoutMs)) {
                 throw new IOException(node.host() + ":" + node.port() + " does not answer");

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.client.BoundedClients;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.message.LinkAnswer;
 import io.barnabas.net.link.message.LinkException;
@@ -122,7 +123,7 @@ public final class SourceCheck {
 
     static <T> T with(String name, LinkSource source, Work<T> work) {
         try {
-            Admin admin = Admin.create(SourceClients.settings(name, source));
+            Admin admin = BoundedClients.admin(SourceClients.settings(name, source));
             try {
                 return work.run(admin);
             } finally {

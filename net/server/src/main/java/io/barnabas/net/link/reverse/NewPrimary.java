@@ -3,6 +3,7 @@ package io.barnabas.net.link.reverse;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.metadata.rules.image.LinkSource;
+import io.barnabas.net.client.BoundedClients;
 import io.barnabas.net.client.KafkaConnection;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.link.report.LinkProblem;
@@ -48,7 +49,7 @@ final class NewPrimary implements AutoCloseable {
     NewPrimary(String link, LinkSource source, Predicate<String> isWanted) throws IOException {
         this.settings = SourceClients.settings(link, source);
         try {
-            Admin admin = Admin.create(settings);
+            Admin admin = BoundedClients.admin(settings);
             try {
                 describe(admin, source, isWanted);
             } finally {

@@ -2,6 +2,7 @@ package io.barnabas.net.link.source;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkSource;
+import io.barnabas.net.client.BoundedClients;
 import io.barnabas.net.client.KafkaConnection;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,7 +54,7 @@ public final class SourceClients {
      * @throws KafkaException when no address can be resolved, or a certificate cannot be read
      */
     public static Admin admin(Link link) {
-        return Admin.create(settings(link));
+        return BoundedClients.admin(settings(link));
     }
 
     /** Connects to one broker of the source. */

@@ -82,7 +82,7 @@ public final class SourceProblems {
                 Kind.SOURCE_UNREACHABLE,
                 "The source at " + String.join(",", source.addresses()) + " does not answer.",
                 "Check that it runs, that every node here reaches the addresses that its brokers advertise, and that its"
-                        + " listener expects " + SourceSettings.summary(source.secretSettings()) + ".");
+                        + " listener at that port expects " + SourceSettings.summary(source.secretSettings()) + ".");
     }
 
     /** Describes that another cluster than the link's source answers at its addresses. */
