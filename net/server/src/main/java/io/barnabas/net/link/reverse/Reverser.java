@@ -8,6 +8,7 @@ import io.barnabas.net.link.message.ReverseMessages.Progress;
 import io.barnabas.net.link.message.ReverseMessages.Stage;
 import io.barnabas.net.link.report.LinkProblem;
 import io.barnabas.net.link.report.SyncReport;
+import io.barnabas.net.link.reverse.rules.Blocked;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class Reverser implements AutoCloseable {
     private static final long FIRST_PAUSE_MS = 50;
     private static final long LONGEST_PAUSE_MS = 2_000;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration DESCRIPTION_MAX_AGE = Duration.ofSeconds(10);
 
     private final Broker broker;
     private final Map<UUID, Run> runs = new ConcurrentHashMap<>();
@@ -95,6 +97,8 @@ public final class Reverser implements AutoCloseable {
         private final Thread thread = Thread.ofVirtual().name("link-reverse").unstarted(this::repeat);
         private final NodeSteps.Meter meter = new NodeSteps.Meter();
         private volatile @Nullable String obstacle;
+        private @Nullable NewPrimary primary;
+        private long describedNs;
 
         Run(UUID linkId) {
             this.linkId = linkId;
@@ -113,24 +117,50 @@ public final class Reverser implements AutoCloseable {
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
+            } finally {
+                disconnect();
+            }
+        }
+
+        /** Attempts share the connections for a while, since opening them takes many round trips to a distant cluster. */
+        private NewPrimary primary(MetadataImage image, Link link) throws IOException {
+            if (System.nanoTime() - describedNs > DESCRIPTION_MAX_AGE.toNanos()) {
+                disconnect();
+            }
+            if (primary == null) {
+                primary = new NewPrimary(
+                        link.name(),
+                        link.source(),
+                        name -> image.topic(name)
+                                .flatMap(topic -> link.mirror(topic.id()))
+                                .isPresent());
+                describedNs = System.nanoTime();
+            }
+            return primary;
+        }
+
+        private void disconnect() {
+            if (primary != null) {
+                primary.close();
+                primary = null;
             }
         }
 
         /** Returns whether the attempt has made progress. */
         private boolean attempt(MetadataImage image, Link link) {
             long savedBefore = meter.savedBytes().sum();
-            try (NewPrimary primary = new NewPrimary(
-                    link.name(),
-                    link.source(),
-                    name -> image.topic(name)
-                            .flatMap(topic -> link.mirror(topic.id()))
-                            .isPresent())) {
-                if (new NodeSteps(broker, image, link, primary, meter).machine().attempt()) {
+            try {
+                if (new NodeSteps(broker, image, link, primary(image, link), meter)
+                        .machine()
+                        .attempt()) {
                     LOG.info("link {}: this cluster follows {} now", link.name(), link.source());
                 }
                 obstacle = null;
                 return true;
             } catch (IOException e) {
+                if (!(e instanceof Blocked)) {
+                    disconnect();
+                }
                 String reason = String.valueOf(e.getMessage());
                 if (!reason.equals(obstacle)) {
                     LOG.info("link {}: the reverse waits: {}", link.name(), reason);
