@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.RetriableException;
 
 /** Assertions, and runs of the barnabas command. */
@@ -32,18 +33,18 @@ final class Checks {
         return System.nanoTime() + TIMEOUT.toNanos();
     }
 
-    /** Waits until a value is the expected one. A topic or partition may be unknown meanwhile. */
+    /** Waits until a value is the expected one. A node may not know a new topic, partition or user yet. */
     static <T> void await(String what, T expected, Callable<T> actual) throws Exception {
         long deadline = deadline();
         while (true) {
             Object found;
             try {
                 found = actual.call();
-            } catch (ExecutionException e) {
-                if (!(e.getCause() instanceof RetriableException)) {
+            } catch (ExecutionException | AuthenticationException e) {
+                found = e instanceof ExecutionException ? e.getCause() : e;
+                if (!(found instanceof RetriableException || found instanceof AuthenticationException)) {
                     throw e;
                 }
-                found = e.getCause();
             }
             if (expected.equals(found)) {
                 return;

@@ -158,7 +158,8 @@ final class Cluster implements AutoCloseable {
 
     private static String text(ConsumerRecord<String, String> record) {
         return "%s@%s %s=%s %s %s %s".formatted(
-                record.partition(), record.offset(), record.key(), record.value(), record.timestampType(), record.timestamp(), record.headers());
+                record.partition(), record.offset(), record.key(), record.value(),
+                record.timestampType(), record.timestamp(), record.headers());
     }
 
     @Override

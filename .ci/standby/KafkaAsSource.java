@@ -129,7 +129,8 @@ final class KafkaAsSource {
             awaitEqual(topic);
         }
         Checks.check(standby.read("payments").size() == 20, "the standby has not the 20 committed payments");
-        Checks.check(standby.topics().stream().noneMatch(topic -> topic.matches("tmp.*|__remote.*")), "too many topics: " + standby.topics());
+        Checks.check(standby.topics().stream().noneMatch(topic -> topic.matches("tmp.*|__remote.*")),
+                "too many topics: " + standby.topics());
         Checks.await("a setting of the topic", "2000000", () -> standby.setting("orders", "max.message.bytes"));
         Checks.await("a setting of Kafka's broker", "864000000", () -> standby.setting("orders", "retention.ms"));
         Checks.await("the cleanup policy", "compact", () -> standby.setting("prices", "cleanup.policy"));
@@ -145,7 +146,7 @@ final class KafkaAsSource {
         Checks.barnabasUntil("(?i)password.*\\bapp\\b|\\bapp\\b.*password", "link", "status", "paris").show();
         addUser(standby, "app");
         try (Cluster app = standby.as("app", "password-of-app")) {
-            Checks.check(app.read("orders").size() == 3000, "the mirrored ACL does not let app read");
+            Checks.await("the records that app may read", 3000, () -> app.read("orders").size());
             Checks.refused("a read without an ACL", TopicAuthorizationException.class, () -> app.read("payments"));
         }
     }
@@ -202,7 +203,8 @@ final class KafkaAsSource {
 
         Checks.barnabas("link", "resume", "scratch").succeeds();
         Checks.barnabasUntil("(?i)^(?=.*\"gap\")(?=.*\"topic.recreated\")", "link", "status", "scratch", "--output", "json");
-        Checks.barnabas("link", "status", "scratch").show().fails().prints("tmp-events").prints("\\b10\\b.*\\b2[45]\\b").prints("tmp-sessions");
+        Checks.barnabas("link", "status", "scratch").show().fails()
+                .prints("tmp-events").prints("\\b10\\b.*\\b2[45]\\b").prints("tmp-sessions");
         Checks.check(standby.read("tmp-sessions").equals(sessions), "records of two topics with one name are mixed");
         Checks.await("the records after the gap", true, () -> standby.read("tmp-events").containsAll(kafka.read("tmp-events")));
     }
@@ -220,13 +222,15 @@ final class KafkaAsSource {
         long end = kafka.offset("payments", OffsetSpec.latest());
         Checks.check(standby.write("payments", 1) == end, "the first new record is not at Kafka's end " + end);
         List<String> payments = standby.read("payments");
-        Checks.check(standby.consume("billing", "payments", 11).equals(payments.subList(12, 23)), "the group does not continue with its 13th record");
+        Checks.check(standby.consume("billing", "payments", 11).equals(payments.subList(12, 23)),
+                "the group does not continue with its 13th record");
     }
 
     private void refusesToReverse() throws Exception {
         Checks.say("Kafka cannot follow");
         List<String> payments = kafka.read("payments");
-        Checks.barnabas("link", "reverse", "paris", "--yes", "--old-config", loginFile("admin", "password-of-admin")).show().fails().prints("Kafka");
+        Checks.barnabas("link", "reverse", "paris", "--yes", "--old-config", loginFile("admin", "password-of-admin"))
+                .show().fails().prints("Kafka");
         Checks.check(kafka.read("payments").equals(payments), "the refused reverse has changed Kafka");
     }
 
@@ -236,7 +240,8 @@ final class KafkaAsSource {
     }
 
     private Checks.Outcome create(String link, String topics, String password) throws Exception {
-        return Checks.barnabas("link", "create", link, "--from", address, "--topic", topics, "--source-config", loginFile("mirror", password));
+        return Checks.barnabas("link", "create", link, "--from", address, "--topic", topics,
+                "--source-config", loginFile("mirror", password));
     }
 
     private static Map<String, Object> loginAtKafka(String user, String password) {
@@ -269,7 +274,8 @@ final class KafkaAsSource {
 
     private static void addUser(Cluster cluster, String name) throws Exception {
         ScramCredentialInfo mechanism = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
-        cluster.admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(name, mechanism, "password-of-" + name))).all().get();
+        cluster.admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(name, mechanism, "password-of-" + name)))
+                .all().get();
     }
 
     private static AclBinding allow(String user, AclOperation operation, ResourceType type, String name) {
