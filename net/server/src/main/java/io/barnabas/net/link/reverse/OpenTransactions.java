@@ -2,15 +2,13 @@ package io.barnabas.net.link.reverse;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.metadata.rules.transaction.TransactionRequest;
-import io.barnabas.metadata.rules.transaction.TransactionResponse;
 import io.barnabas.net.kafka.Broker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -52,9 +50,11 @@ record OpenTransactions(Broker broker, Link link) {
             if (transaction.topics().stream().anyMatch(topic -> isClosed(topic.topic()))) {
                 String id = transaction.transactionalId();
                 LOG.info("link {}: aborts the open transaction of {}", link.name(), id);
-                var fence = new TransactionRequest.Begin(id, transaction.transactionTimeoutMs(), Optional.empty());
-                TransactionResponse response =
-                        Waiting.of(broker.transactions().ask(fence, Runnable::run), id + " cannot be fenced");
+                ApiMessage response = ask(
+                        node,
+                        new InitProducerIdRequestData()
+                                .setTransactionalId(id)
+                                .setTransactionTimeoutMs(transaction.transactionTimeoutMs()));
                 LOG.debug("the coordinator of {} answers {}", id, response);
             }
         }
