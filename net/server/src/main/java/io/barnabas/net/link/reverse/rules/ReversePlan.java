@@ -103,6 +103,15 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
                         there,
                         Optional.ofNullable(forked.get(name)),
                         overwritten.contains(name))));
+        // The link lists only topics that the new primary still has, so one that is not shown was not deleted.
+        List<String> hidden = link.topics().stream()
+                .map(LinkView.Topic::name)
+                .filter(name -> isSelected.test(name) && !primary.containsKey(name))
+                .toList();
+        if (!hidden.isEmpty()) {
+            plan.refusals.add("the new primary does not show " + Words.some(hidden) + " to the user of --source-config;"
+                    + " allow that user READ and DESCRIBE_CONFIGS on the topics there, or leave them out with --topic");
+        }
         overwritten.stream()
                 .filter(name -> !mirrored.containsKey(name) || image.topic(name).isEmpty())
                 .forEach(

@@ -84,6 +84,7 @@ class ReversePlanTest {
         UUID drained = mirrored("drained", 1, "new/drained:1");
         mirrored("deleted-there", 2, "");
         primary.remove("deleted-there");
+        forked.removeLast();
         createOnOld("late-here", 1, "");
         createOnPrimary("late-there", 1, "");
         createOnOld("tmp", 1, "");
@@ -99,6 +100,19 @@ class ReversePlanTest {
                                 .contains("Only on the new primary")
                                 .endsWith(": late-there."),
                         note -> assertThat(note).contains("left as they are").endsWith(": deleted-there, late-here."));
+    }
+
+    @Test
+    void aTopicThatIsHiddenFromTheLinksUserIsNotTakenForDeleted() {
+        mirrored("orders", 2, "");
+        mirrored("hidden", 2, "");
+        mirrored("tmp-hidden", 2, "");
+        primary.keySet().retainAll(List.of("orders"));
+
+        assertThat(plan().refusals())
+                .singleElement()
+                .asString()
+                .contains("does not show hidden to the user of --source-config");
     }
 
     @Test
