@@ -65,13 +65,14 @@ record AccessTasks(Standby standby, Set<String> echoed) {
         untouched.addAll(source.withoutKeys());
         owned.stream().filter(administrators::includeUser).forEach(untouched::add);
         source.credentials().forEach((user, credentials) -> {
-            if (administrators.includeUser(user) && untouched.add(user) && !credentials.equals(here.get(user))) {
+            // Any two secure clusters have an administrator of the same name, so a password of its own here is no loss.
+            if (administrators.includeUser(user) && untouched.add(user) && !here.containsKey(user)) {
                 round.problems()
                         .add(
                                 Kind.NOT_MIRRORED,
-                                "These users are administrators of this cluster, and keep their own passwords",
+                                "These users would be administrators of this cluster, so their passwords are not mirrored",
                                 user,
-                                "");
+                                "Create them here with 'barnabas user add NAME'.");
             }
         });
         ItemPlan plan = ItemPlan.of(source.credentials(), here, owned, untouched);
