@@ -30,7 +30,7 @@ public final class LinkCalls {
         return image.links()
                 .named(name)
                 .orElseThrow(() -> LinkException.refused("there is no link '" + name + "'; this cluster has "
-                        + (names.isEmpty() ? "none" : Words.some(names))));
+                        + (names.isEmpty() ? "none. A link is on the standby, not on its source" : Words.some(names))));
     }
 
     /** Proposes a command, waits until this node has applied it, and returns the image. */

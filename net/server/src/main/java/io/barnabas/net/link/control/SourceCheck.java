@@ -131,7 +131,10 @@ public final class SourceCheck {
             }
         } catch (ExecutionException | KafkaException e) {
             LinkProblem problem = SourceProblems.of(source, e);
-            throw LinkException.refused((problem.text() + " " + problem.advice()).strip());
+            boolean mayNeedLogin = problem.kind() == LinkProblem.Kind.SOURCE_UNREACHABLE
+                    && source.secretSettings().isEmpty();
+            throw LinkException.refused((problem.text() + " " + problem.advice()).strip()
+                    + (mayNeedLogin ? " A source with TLS or logins needs --source-config FILE." : ""));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw LinkException.unavailable("the node stops");
