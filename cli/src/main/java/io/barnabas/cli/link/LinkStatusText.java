@@ -54,8 +54,11 @@ final class LinkStatusText {
                                 + topics;
                     case PAUSED -> " has been paused since " + since + ": it mirrored " + topics;
                     // A link forgets its topics when it is reversed.
-                    case FAILED_OVER -> " failed over at " + since
-                            + (link.topics().isEmpty() ? ": its source was " + link.source() : ": it mirrored " + topics);
+                    case FAILED_OVER ->
+                        " failed over at " + since
+                                + (link.topics().isEmpty()
+                                        ? ": its source was " + link.source()
+                                        : ": it mirrored " + topics);
                     case REVERSING -> " has been reversing since " + since + ": it will mirror " + topics;
                     case OTHER -> " is in a state that this release does not know";
                 };
