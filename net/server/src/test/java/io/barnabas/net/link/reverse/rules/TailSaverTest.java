@@ -62,6 +62,13 @@ class TailSaverTest {
     }
 
     @Test
+    void aTailThatCompactionHasEmptiedOnBothClustersIsStillTruncated() throws IOException {
+        assertThat(save(".b.", "ab.x", 2, true)).isEqualTo(new Tail(2, 3, 0, 0, Agreement.EQUAL));
+        assertThat(save("a.c", "a.cx", 1, true).isEmpty()).isTrue();
+        assertThat(save("ab.", "ab.x", 3, true).isEmpty()).isTrue();
+    }
+
+    @Test
     void aRecordOfAnEarlierReverseAtTheSameOffsetDoesNotCountAsSaved() throws IOException {
         save("ab" + ".".repeat(20) + "c", "ax", 1, false);
         save("ad" + ".".repeat(20) + "c", "ax", 1, false);
