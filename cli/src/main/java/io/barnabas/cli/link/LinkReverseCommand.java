@@ -294,9 +294,11 @@ final class LinkReverseCommand implements Runnable {
 
     private static String describe(Progress progress) {
         String partitions = progress.done() + " of " + Words.count(progress.partitions(), "partition");
-        String work = progress.stage() == Stage.SAVING
-                ? "save and truncate (" + partitions + ", " + Words.size(progress.savedBytes()) + " saved)"
-                : "verify its records (" + partitions + ")";
+        String work = switch (progress.stage()) {
+            case SAVING -> "save and truncate (" + partitions + ", " + Words.size(progress.savedBytes()) + " saved)";
+            case VERIFYING, FOLLOWING -> "verify its records (" + partitions + ")";
+            case COPYING -> "copy back the records below the fork offsets (" + partitions + ")";
+        };
         return "the old cluster to " + work
                 + (progress.problems().isEmpty() ? "" : ": " + String.join(" ", progress.problems()));
     }

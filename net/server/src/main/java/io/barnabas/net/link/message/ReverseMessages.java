@@ -47,6 +47,8 @@ public final class ReverseMessages {
         SAVING,
         /** The link is active, and the leaders compare their last records with the new primary's. */
         VERIFYING,
+        /** Partitions that were truncated below their fork offsets get those records back. */
+        COPYING,
         FOLLOWING
     }
 

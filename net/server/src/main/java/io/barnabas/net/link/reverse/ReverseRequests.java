@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.config.LostTopic;
 import io.barnabas.net.kafka.Broker;
@@ -23,12 +24,16 @@ import io.barnabas.net.link.message.ReverseMessages.PointQuestion;
 import io.barnabas.net.link.message.ReverseMessages.Progress;
 import io.barnabas.net.link.message.ReverseMessages.Stage;
 import io.barnabas.net.link.report.LinkProblem;
+import io.barnabas.net.link.reverse.rules.Completion;
 import io.barnabas.net.link.reverse.rules.ReversePlan;
 import io.barnabas.net.link.status.LinkSurvey;
 import io.barnabas.net.link.status.rules.LinkStatus;
 import io.barnabas.net.link.status.rules.LinkWords;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -106,7 +111,7 @@ public record ReverseRequests(Broker broker) {
         };
     }
 
-    /** A leader reports the end of its source only after it has verified the overlap. */
+    /** Returns the earliest stage that a partition of an active link is in. */
     private Progress verification(Link link, List<TopicInfo> topics) {
         LinkStatus status = new LinkSurvey(broker).status(link).join();
         List<String> problems = new ArrayList<>();
@@ -119,15 +124,21 @@ public record ReverseRequests(Broker broker) {
                 problems.add(text);
             }
         }
-        List<LinkStatus.Partition> partitions = status.topics().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .toList();
-        int verified = (int) partitions.stream()
-                .filter(partition -> partition.sourceEnd() != null)
-                .count();
-        return verified < partitions.size()
-                ? new Progress(Stage.VERIFYING, verified, partitions.size(), 0, problems, List.of())
-                : new Progress(Stage.FOLLOWING, verified, verified, 0, problems, lostTopics(topics));
+        Map<String, MirrorTopic> mirrors = new HashMap<>();
+        topics.forEach(topic -> link.mirror(topic.id()).ifPresent(mirror -> mirrors.put(topic.name(), mirror)));
+        List<Stage> stages = new ArrayList<>();
+        for (LinkStatus.Topic topic : status.topics()) {
+            MirrorTopic mirror = mirrors.get(topic.name());
+            for (LinkStatus.Partition partition : topic.partitions()) {
+                long fork = mirror == null ? 0 : mirror.forkOffset(partition.partition()).orElse(0);
+                stages.add(Completion.stage(partition, fork));
+            }
+        }
+        Stage stage = stages.stream().min(Comparator.naturalOrder()).orElse(Stage.FOLLOWING);
+        int all = stages.size();
+        return stage == Stage.FOLLOWING
+                ? new Progress(stage, all, all, 0, problems, lostTopics(topics))
+                : new Progress(stage, all - Collections.frequency(stages, stage), all, 0, problems, List.of());
     }
 
     private List<Lost> lostTopics(List<TopicInfo> originals) {
