@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
@@ -91,6 +92,7 @@ class ReverseTest {
 
         LYON.succeed("link failover dr --yes");
         PARIS.write(ORDERS, 400, 401);
+        deletedRecordsAreNamedInThePlan();
         interrupt(
                 LYON,
                 " --old-cluster " + PARIS.secureAddress() + " --old-config " + login(PARIS, "operator") + " --from "
@@ -99,6 +101,27 @@ class ReverseTest {
         assertThat(LYON.succeed("link reverse dr")).contains("lost.orders on the old cluster has 6 records");
         awaitEqual(ORDERS, PRICES, BOTH);
         assertThat(PARIS.read(LOST_ORDERS)).hasSize(6).endsWith("5=400");
+    }
+
+    private static void deletedRecordsAreNamedInThePlan() throws Exception {
+        PARIS.write(BOTH, 20, 22);
+        PARIS.admin()
+                .deleteRecords(Map.of(BOTH, RecordsToDelete.beforeOffset(3)))
+                .all()
+                .get();
+        assertThat(LYON.succeed("link reverse dr --dry-run"))
+                .contains("so they cannot be saved: both.")
+                .doesNotContain("They are not saved");
+
+        LYON.admin()
+                .deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(1)))
+                .all()
+                .get();
+        assertThat(LYON.succeed("link reverse dr --dry-run")).contains("if their partition is emptied: orders.");
+        PARIS.admin()
+                .deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(1)))
+                .all()
+                .get();
     }
 
     /** Begins a reverse without waiting for its end, and restarts a cluster at whatever step it has reached. */
@@ -176,6 +199,7 @@ class ReverseTest {
             assertThat(LYON.succeed("link reverse dr --overwrite both"))
                     .contains(
                             "lost.orders on the old cluster has 5 records", "has verified 5 partitions", "unmirrored");
+            assertThat(PARIS.read(PRICES)).containsExactly("0=0", "1=1");
             assertThatThrownBy(transactional::commitTransaction).isInstanceOf(KafkaException.class);
         }
 

@@ -10,6 +10,7 @@ import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.message.ReverseMessages.Plan;
 import io.barnabas.net.link.message.ReverseMessages.PlannedTopic;
+import io.barnabas.net.link.reverse.rules.LogStarts;
 import io.barnabas.net.link.reverse.rules.ReverseMachine;
 import io.barnabas.net.link.reverse.rules.Tail;
 import io.barnabas.net.text.Words;
@@ -35,6 +36,7 @@ final class Rehearsal {
     private final MetadataImage image;
     private final List<TopicInfo> topics;
     private final Map<TopicPartition, Tail> tails = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, LogStarts> starts = new ConcurrentHashMap<>();
     private volatile String failure = "that takes more than " + TIMEOUT.toSeconds() + " s";
 
     private Rehearsal(Broker broker, MetadataImage image, Link link) {
@@ -61,6 +63,7 @@ final class Rehearsal {
                 topics.stream().flatMap(topic -> partitions(topic).stream()).toList();
         Thread thread = Thread.startVirtualThread(new FutureTask<>(() -> steps.forEach(partitions, partition -> {
             try {
+                starts.put(partition, machine.starts(partition));
                 tails.put(partition, machine.preview(partition));
             } catch (IOException e) {
                 if (Thread.currentThread().isInterrupted()) {
@@ -118,6 +121,15 @@ final class Rehearsal {
                 notes,
                 topic -> has(topic, tail -> !tail.isEmpty()) && beginsAnew(topic),
                 "Compacted or tiered, so emptied and copied again in full");
+        note(
+                notes,
+                topic -> has(topic, tail -> !tail.isEmpty()) && begins(topic, LogStarts::hasOlderRecords),
+                "The new primary has deleted old records that the old cluster still has. They are not saved, and are"
+                        + " gone if their partition is emptied");
+        note(
+                notes,
+                topic -> begins(topic, LogStarts::isTailDeleted),
+                "The old cluster has already deleted records beyond the fork offset, so they cannot be saved");
         topics.stream()
                 .filter(topic -> topic.name().equals(TopicNames.SCHEMAS))
                 .map(this::planned)
@@ -131,6 +143,12 @@ final class Rehearsal {
 
     private boolean has(TopicInfo topic, Predicate<Tail> condition) {
         return tails(topic).stream().anyMatch(condition);
+    }
+
+    private boolean begins(TopicInfo topic, Predicate<LogStarts> condition) {
+        return partitions(topic).stream()
+                .flatMap(partition -> Optional.ofNullable(starts.get(partition)).stream())
+                .anyMatch(condition);
     }
 
     private boolean beginsAnew(TopicInfo topic) {

@@ -130,7 +130,9 @@ public record ReverseRequests(Broker broker) {
         for (LinkStatus.Topic topic : status.topics()) {
             MirrorTopic mirror = mirrors.get(topic.name());
             for (LinkStatus.Partition partition : topic.partitions()) {
-                long fork = mirror == null ? 0 : mirror.forkOffset(partition.partition()).orElse(0);
+                long fork = mirror == null
+                        ? 0
+                        : mirror.forkOffset(partition.partition()).orElse(0);
                 stages.add(Completion.stage(partition, fork));
             }
         }

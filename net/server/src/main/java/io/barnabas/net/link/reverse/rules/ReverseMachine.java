@@ -47,6 +47,14 @@ public final class ReverseMachine {
         return new TailSaver(steps, partition, fork(partition), end).preview();
     }
 
+    /** Returns where the two logs of a partition begin. */
+    public LogStarts starts(TopicPartition partition) throws IOException {
+        return new LogStarts(
+                steps.old(partition).read(Long.MAX_VALUE).start(),
+                steps.primary(partition).read(Long.MAX_VALUE).start(),
+                fork(partition).offset());
+    }
+
     /**
      * Makes one attempt.
      *

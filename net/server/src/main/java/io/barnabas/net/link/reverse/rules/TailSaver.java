@@ -87,7 +87,8 @@ final class TailSaver {
         // A fork offset may be too low. Records that are the same above it need not be copied again.
         from = firstMismatch(from, Math.min(end, there.end()), false);
         if (fork.isCompacted() && from == end && old.first(end - 1, end).isEmpty()) {
-            // Offsets without records prove nothing: a tombstone of the old cluster may have removed a value, and then itself.
+            // Offsets without records prove nothing: a tombstone of the old cluster may have removed a value, and then
+            // itself.
             from = expected;
         }
         boolean isUnknown = oldStart < expected && there.start() >= expected;
