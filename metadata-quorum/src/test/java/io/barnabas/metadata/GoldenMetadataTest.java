@@ -252,8 +252,7 @@ class GoldenMetadataTest {
                         new LinkCommand.AddMirrorTopic(
                                 LINK.ref(),
                                 new MetadataCommand.CreateTopic(ID, "orders", 2, 3, List.of(), Map.of()),
-                                "t",
-                                true),
+                                "t"),
                         new LinkCommand.UpdateMirrorTopic(LINK.ref(), ID, 4, Map.of("a", "1"), List.of("b")),
                         new LinkCommand.MirrorItems(
                                 LINK.ref(),

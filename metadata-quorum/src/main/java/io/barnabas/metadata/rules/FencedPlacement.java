@@ -45,8 +45,7 @@ public final class FencedPlacement {
                 new LinkCommand.AddMirrorTopic(
                         add.link(),
                         (MetadataCommand.CreateTopic) complete(image, add.topic()),
-                        add.sourceTopicId(),
-                        add.isEmpty());
+                        add.sourceTopicId());
             case LinkCommand.UpdateMirrorTopic update
             when update.assignments().isEmpty() ->
                 new LinkCommand.UpdateMirrorTopic(

@@ -64,14 +64,12 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
      * leave it; the partitions and settings of {@code topic} are ignored then.
      *
      * @param sourceTopicId as {@link MirrorTopic#sourceTopicId}
-     * @param isEmpty whether the proposer has found that the topic never had a record; then it need not be a copy
      */
     @Tag(85)
     record AddMirrorTopic(
             @Tag(1) Link.Ref link,
             @Tag(2) MetadataCommand.CreateTopic topic,
-            @Tag(3) String sourceTopicId,
-            @Tag(4) boolean isEmpty)
+            @Tag(3) String sourceTopicId)
             implements OfLink {}
 
     /**

@@ -174,12 +174,11 @@ class LinkRulesTest {
     }
 
     @Test
-    void aTopicOfThisClusterIsAdoptedOnlyIfItIsEmpty() {
+    void aTopicOfThisClusterIsNotAdopted() {
         MetadataCommand.CreateTopic own = topic(UUID.randomUUID(), "own");
         accept(own);
         assertThat(refusal(add("paris", own.topicId(), "own", "t2"))).contains("is not a copy");
-        accept(new LinkCommand.AddMirrorTopic(ref("paris"), own, "t2", true));
-        assertThat(image.topic("own").orElseThrow().configs()).containsEntry("follows", "there/t2");
+        assertThat(image.topic("own").orElseThrow().configs()).doesNotContainKey("follows");
     }
 
     @Test
@@ -189,7 +188,7 @@ class LinkRulesTest {
         accept(new MetadataCommand.FenceNode(2, image.index()));
         MetadataCommand.CreateTopic wide =
                 new MetadataCommand.CreateTopic(UUID.randomUUID(), "wide", 1, 2, List.of(), Map.of());
-        accept(FencedPlacement.complete(image, new LinkCommand.AddMirrorTopic(ref("paris"), wide, "t2", false)));
+        accept(FencedPlacement.complete(image, new LinkCommand.AddMirrorTopic(ref("paris"), wide, "t2")));
         accept(FencedPlacement.complete(
                 image, new LinkCommand.UpdateMirrorTopic(ref("paris"), wide.topicId(), 3, Map.of(), List.of())));
         assertThat(image.topic("wide").orElseThrow().partitions())
@@ -316,7 +315,7 @@ class LinkRulesTest {
     }
 
     private LinkCommand add(String link, UUID id, String name, String sourceTopicId) {
-        return new LinkCommand.AddMirrorTopic(ref(link), topic(id, name), sourceTopicId, false);
+        return new LinkCommand.AddMirrorTopic(ref(link), topic(id, name), sourceTopicId);
     }
 
     private TopicInfo orders() {

@@ -80,8 +80,7 @@ final class RandomLinkCommands {
                                 1,
                                 List.of(),
                                 Map.of(key(), "value")),
-                        random.nextBoolean() ? "t" : "",
-                        random.nextBoolean());
+                        random.nextBoolean() ? "t" : "");
         };
     }
 

@@ -164,7 +164,7 @@ final class MirrorTopics implements TopicDestination {
                 List.of(),
                 overrides);
         return new LinkCommand.AddMirrorTopic(
-                standby.ref(), create, original.origin().topicId().orElse(""), false);
+                standby.ref(), create, original.origin().topicId().orElse(""));
     }
 
     /** Returns the settings for a topic whose own are unknown. */
