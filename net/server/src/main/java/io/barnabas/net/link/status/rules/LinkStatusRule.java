@@ -162,7 +162,7 @@ public final class LinkStatusRule {
             return new LinkStatus.Partition(number, leader, end, null, null, null, null, fork);
         }
         LinkProblem problem = led == null ? NO_LEADER : led.report().problem();
-        if (problem != null) {
+        if (problem != null && !isReportedForTopics(problem.kind())) {
             problems.computeIfAbsent(problem, _ -> new ArrayList<>()).add(topic.name() + ":" + number);
         }
         Long sourceEnd = led == null ? null : known(led.report().sourceEnd());
@@ -176,6 +176,12 @@ public final class LinkStatusRule {
                 end == null || sourceEnd == null ? null : Long.valueOf(Math.max(0, sourceEnd - end)),
                 reportedOrStored(led, PartitionReport::contactAgeMs, syncedMs(CheckpointRule.CONTACT)),
                 null);
+    }
+
+    /** The fetchers and the synchronizer both notice that the original of a topic is gone. */
+    private boolean isReportedForTopics(LinkProblem.Kind kind) {
+        return (kind == LinkProblem.Kind.TOPIC_RECREATED || kind == LinkProblem.Kind.TOPIC_DELETED)
+                && syncs.stream().flatMap(sync -> sync.problems().stream()).anyMatch(problem -> problem.kind() == kind);
     }
 
     private @Nullable Long reportedOrStored(@Nullable Led led, Function<PartitionReport, Long> age, long storedAtMs) {
