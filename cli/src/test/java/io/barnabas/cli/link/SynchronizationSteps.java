@@ -102,6 +102,18 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
                         .err())
                 .contains("read-only", "link failover sync");
         checkLogin();
+        checkSecondLink();
+    }
+
+    /** Only one link brings the schemas of a source, which is no problem of the others. */
+    private void checkSecondLink() throws Exception {
+        source.create("beside-sync", 1);
+        standby.succeed("link create beside --from " + source.bootstrap() + " --topic beside-sync");
+        try {
+            eventually(() -> standby.succeed("link status beside"));
+        } finally {
+            standby.run("link delete beside --yes");
+        }
     }
 
     /** The password and the ACL of a user of the source work on the standby. */
@@ -235,13 +247,13 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
         return Files.writeString(directory.resolve(type + ".avsc"), '"' + type + '"');
     }
 
-    private static void commit(TestCluster cluster, String group, Map<TopicPartition, Long> offsets) throws Exception {
+    static void commit(TestCluster cluster, String group, Map<TopicPartition, Long> offsets) throws Exception {
         Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>();
         offsets.forEach((partition, offset) -> commits.put(partition, new OffsetAndMetadata(offset)));
         cluster.admin().alterConsumerGroupOffsets(group, commits).all().get();
     }
 
-    private static Map<TopicPartition, Long> offsets(TestCluster cluster, String group) throws Exception {
+    static Map<TopicPartition, Long> offsets(TestCluster cluster, String group) throws Exception {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         cluster.admin()
                 .listConsumerGroupOffsets(group)

@@ -76,6 +76,13 @@ final class TopicTask {
     private void report(String topic, CommandResult.Refused refusal, Problems problems) {
         Optional<TopicInfo> own = standby.image().topic(topic);
         Optional<Link> owner = own.flatMap(present -> standby.image().links().owner(present.id()));
+        if (topic.equals(TopicNames.SCHEMAS)
+                && owner.filter(other -> !other.id().equals(link.id()))
+                        .filter(other -> other.source().clusterId().equals(link.source().clusterId()))
+                        .isPresent()) {
+            // Another link brings the same schemas.
+            return;
+        }
         String update = "'barnabas link update " + link.name();
         if (refusal.reason() != Refusal.TOPIC_ALREADY_EXISTS) {
             problems.add(
