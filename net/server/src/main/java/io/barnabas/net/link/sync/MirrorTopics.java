@@ -1,5 +1,6 @@
 package io.barnabas.net.link.sync;
 
+import io.barnabas.net.mirror.rules.DrainMark;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -136,8 +137,13 @@ final class MirrorTopics implements TopicDestination {
         MetadataImage image = standby.image();
         Map<String, Value> settings = original.settings().orElse(Map.of());
         Value follows = settings.get(Link.FOLLOWS);
+        String name = original.topic().name();
+        if (follows != null && DrainMark.refusal(name, follows.text()).isPresent() && image.topic(name).isEmpty()) {
+            // The mark of a drain names this cluster too, but only the source has these records now.
+            return false;
+        }
         return (follows != null && LostTopic.originalOf(follows.text()).isPresent())
-                || LostTopic.originalOf(image, original.topic().name()).isPresent()
+                || LostTopic.originalOf(image, name).isPresent()
                 || CopiedTopics.origin(image.clusterId(), settings).isPresent();
     }
 
