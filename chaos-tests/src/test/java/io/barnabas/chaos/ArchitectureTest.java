@@ -55,7 +55,7 @@ class ArchitectureTest {
                         |                 | client text link.report (root)
                         | link.failover   | link.control link.status topic kafka mirror compare link.source link.message
                         |                 | client text link.report (root)
-                        | link.sync       | kafka mirror compare link.source storage config client link.report
+                        | link.sync       | link.status kafka mirror compare link.source storage config client link.report
                         |                 | security.access security.quota (root)
                         | link.control    | kafka mirror link.source link.message client text link.report (root)
                         | link.fetch      | topic kafka mirror link.source config client link.report (root)

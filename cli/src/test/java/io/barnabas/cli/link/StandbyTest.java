@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.net.mirror.rules.DrainMark;
+import java.util.UUID;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.secure.ClientSettings;
 import io.barnabas.cli.shared.ClusterClient;
@@ -213,7 +215,7 @@ class StandbyTest {
         await().atMost(Duration.ofMinutes(2))
                 .untilAsserted(() -> assertThat(
                                 STANDBY.run("link status fetched --output json").out())
-                        .contains("offsets 10 to 24 of fetched-expiring:0", "created it again"));
+                        .contains("offsets 10 to 24 of fetched-expiring:0", "created them again").doesNotContain("created it again"));
         assertThat(STANDBY.read(replaced)).containsExactly("0=0", "1=1");
         STANDBY.succeed("link clear-gaps fetched");
         await().atMost(Duration.ofMinutes(2))
@@ -222,6 +224,45 @@ class StandbyTest {
                         .contains("fetched-expiring")
                         .doesNotContain("offsets 10 to 24"));
         STANDBY.succeed("link delete fetched --yes");
+    }
+
+    @Test
+    void groupsGetNoOffsetsOfAnotherHistory() throws Exception {
+        TopicPartition diverged = new TopicPartition("history-diverged", 0);
+        TopicPartition closed = new TopicPartition("history-closed", 0);
+        for (TopicPartition partition : List.of(diverged, closed)) {
+            SOURCE.create(partition.topic(), 1);
+            SOURCE.write(partition, 0, 10);
+        }
+        STANDBY.create(diverged.topic(), 1);
+        STANDBY.write(diverged, 100, 105);
+        setFollows(STANDBY, diverged, clusterId(SOURCE));
+        // An earlier link was drained, and its topic was then deleted on the standby.
+        setFollows(SOURCE, closed, DrainMark.of(clusterId(STANDBY), UUID.randomUUID()));
+        SynchronizationSteps.commit(SOURCE, "history", Map.of(diverged, 3L, closed, 7L));
+
+        STANDBY.succeed("link create history --from " + SOURCE.bootstrap() + " --topic ^history-");
+        try {
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                assertThat(SynchronizationSteps.offsets(STANDBY, "history")).isEqualTo(Map.of(closed, 7L));
+                assertThat(STANDBY.run("link status history").out()).contains("has diverged");
+            });
+        } finally {
+            STANDBY.run("link delete history --yes");
+        }
+    }
+
+    private static String clusterId(TestCluster cluster) throws Exception {
+        return cluster.admin().describeCluster().clusterId().get();
+    }
+
+    private static void setFollows(TestCluster cluster, TopicPartition partition, String value) throws Exception {
+        AlterConfigOp set = new AlterConfigOp(new ConfigEntry("follows", value), AlterConfigOp.OpType.SET);
+        cluster.admin()
+                .incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.TOPIC, partition.topic()), List.of(set)))
+                .all()
+                .get();
     }
 
     private static void awaitSameRecords(TopicPartition partition) {

@@ -29,52 +29,17 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /**
- * Asks this cluster's leaders for the ends of mirror partitions, and has its coordinators store offsets.
+ * Has this cluster's coordinators store offsets.
  *
  * @param mirrors the link's mirror topics by name
  */
 record OffsetRequests(Standby standby, Map<String, TopicInfo> mirrors) {
 
-    private static final short LIST_OFFSETS_VERSION = 7;
+    
     private static final short COMMIT_VERSION = 10;
 
     /** A node that is down must not hold up the groups of the others for long. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-
-    /** Returns the high watermarks of those partitions whose leaders answer. */
-    Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
-        List<CompletableFuture<Optional<ApiMessage>>> answers = new ArrayList<>();
-        partitions.stream()
-                .collect(Collectors.groupingBy(id -> standby.broker()
-                        .leaderOf(topic(id.topic()).id(), id.partition())
-                        .leader()))
-                .forEach((leader, led) -> answers.add(ask(leader, LIST_OFFSETS_VERSION, latest(led))));
-        Map<TopicPartition, Long> ends = new HashMap<>();
-        answers.stream()
-                .flatMap(answer -> Standby.await(answer).stream())
-                .flatMap(answer -> ((ListOffsetsResponseData) answer).topics().stream())
-                .forEach(topic -> topic.partitions().stream()
-                        .filter(partition -> partition.errorCode() == Errors.NONE.code() && partition.offset() >= 0)
-                        .forEach(partition -> ends.put(
-                                new TopicPartition(topic.name(), partition.partitionIndex()), partition.offset())));
-        return ends;
-    }
-
-    private static ListOffsetsRequestData latest(List<TopicPartition> partitions) {
-        ListOffsetsRequestData request =
-                new ListOffsetsRequestData().setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID);
-        partitions.stream()
-                .collect(Collectors.groupingBy(TopicPartition::topic))
-                .forEach((topic, ids) -> request.topics()
-                        .add(new ListOffsetsRequestData.ListOffsetsTopic()
-                                .setName(topic)
-                                .setPartitions(ids.stream()
-                                        .map(id -> new ListOffsetsRequestData.ListOffsetsPartition()
-                                                .setPartitionIndex(id.partition())
-                                                .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP))
-                                        .toList())));
-        return request;
-    }
 
     /** Carries out a group's plan. The future never fails. */
     CompletableFuture<Errors> write(Item group, OffsetPlan plan) {

@@ -2,6 +2,10 @@ package io.barnabas.net.link.sync;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.net.link.sync.rules.MirrorEnds;
+import io.barnabas.net.link.status.LinkSurvey;
+import java.util.function.Predicate;
+import java.util.Collection;
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -70,16 +74,15 @@ final class OffsetTask {
             }
         });
         leaveOutOtherTopics(groups);
+        MirrorEnds ends = ends(groups.values());
+        leaveOut(groups.values(), ends.diverged()::contains);
         OffsetRequests requests = new OffsetRequests(standby, mirrors);
-        Map<TopicPartition, Long> ends = requests.ends(groups.values().stream()
-                .flatMap(sides -> sides.outdated().stream())
-                .collect(Collectors.toSet()));
         for (List<Item> batch : Standby.batches(groups.keySet())) {
             Map<Item, CompletableFuture<Errors>> writes = new HashMap<>();
             for (Item group : batch) {
                 Sides sides = requireNonNull(groups.get(group));
-                OffsetPlan plan = OffsetPlan.of(sides, ends);
-                plan.waiting().forEach(this::reportWaiting);
+                OffsetPlan plan = OffsetPlan.of(sides, ends.verified());
+ plan.waiting().forEach(id -> reportWaiting(id, ends));
                 if (!plan.isEmpty()) {
                     writes.put(group, requests.write(group, plan));
                 } else if (!sides.source().isEmpty() && plan.waiting().isEmpty()) {
@@ -187,13 +190,33 @@ final class OffsetTask {
                 others.add(name);
             }
         });
-        for (Sides sides : groups.values()) {
-            sides.source().keySet().removeIf(id -> others.contains(id.topic()));
-            sides.here().keySet().removeIf(id -> others.contains(id.topic()));
+        leaveOut(groups.values(), id -> others.contains(id.topic()));
+    }
+
+    private static void leaveOut(Collection<Sides> groups, Predicate<TopicPartition> isLeftOut) {
+        for (Sides sides : groups) {
+            sides.source().keySet().removeIf(isLeftOut);
+            sides.here().keySet().removeIf(isLeftOut);
         }
     }
 
-    private void reportWaiting(TopicPartition id) {
+    /** Asks the leaders of the mirror partitions, if an offset has to change. */
+    private MirrorEnds ends(Collection<Sides> groups) {
+        return groups.stream().allMatch(sides -> sides.outdated().isEmpty())
+                ? MirrorEnds.NONE
+                : MirrorEnds.of(Standby.await(new LinkSurvey(standby.broker()).status(link)));
+    }
+
+    private void reportWaiting(TopicPartition id, MirrorEnds ends) {
+        if (ends.unverified().contains(id)) {
+            round.delays()
+                    .add(
+                            Kind.NOT_MIRRORED,
+                            "Offsets of groups wait until these partitions have been compared with the source",
+                            id.topic() + ":" + id.partition(),
+                            "");
+            return;
+        }
         round.delays()
                 .add(
                         Kind.NO_LEADER,

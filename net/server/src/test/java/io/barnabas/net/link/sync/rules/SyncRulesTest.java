@@ -2,6 +2,8 @@ package io.barnabas.net.link.sync.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.link.status.rules.LinkStatus;
+import io.barnabas.net.link.report.LinkProblem;
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.QuotaEntity;
@@ -106,6 +108,32 @@ class SyncRulesTest {
         assertThat(OffsetPlan.of(new Sides(Map.of(), at(10), Set.of(), false), Map.of())
                         .isEmpty())
                 .isTrue();
+    }
+
+    @Test
+    void offsetsNeedAPartitionThatWasComparedWithTheSource() {
+        List<LinkStatus.Partition> partitions = List.of(
+                new LinkStatus.Partition(0, 1, 50L, 60L, null, null, null, null),
+                new LinkStatus.Partition(1, 1, 0L, null, null, null, null, null),
+                new LinkStatus.Partition(2, 1, 50L, null, null, null, null, null),
+                new LinkStatus.Partition(3, 1, 50L, null, null, null, null, null),
+                new LinkStatus.Partition(4, null, null, null, null, null, null, null));
+        MirrorEnds ends = MirrorEnds.of(new LinkStatus(
+                "paris",
+                LinkStatus.State.ACTIVE,
+                0,
+                "h:1",
+                LinkStatus.Condition.TROUBLED,
+                null,
+                null,
+                null,
+                Map.of(),
+                List.of(new LinkStatus.Problem(LinkProblem.Kind.DIVERGED, "", "", List.of("orders:3"))),
+                List.of(new LinkStatus.Topic("orders", null, null, partitions))));
+
+        assertThat(ends.verified()).isEqualTo(Map.of(ORDERS, 50L, new TopicPartition("orders", 1), 0L));
+        assertThat(ends.unverified()).containsExactly(new TopicPartition("orders", 2));
+        assertThat(ends.diverged()).containsExactly(new TopicPartition("orders", 3));
     }
 
     private static OffsetPlan plan(Map<TopicPartition, Position> source, Map<TopicPartition, Position> here, long end) {
