@@ -105,7 +105,8 @@ class FailoverPageTest {
         paris.awaitServing();
         // These stand for the records that the source had acknowledged and the link had not fetched.
         send(paris, 1004, 1005);
-        type(steps.step("See what the old cluster has"), 0);
+        // A partition of the cluster that has just started may have no leader yet, and is not counted then.
+        repeat(steps.step("See what the old cluster has"), 0);
         type(steps.step("Reverse the link"), 0);
         repeat(steps.step("Wait until the link is current"), 0);
         type(steps.step("Read the records"), 0);

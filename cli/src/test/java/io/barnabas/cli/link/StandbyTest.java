@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.net.mirror.rules.DrainMark;
-import java.util.UUID;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.secure.ClientSettings;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.net.link.message.LinkRequest;
 import io.barnabas.net.link.message.LinkView;
+import io.barnabas.net.mirror.rules.DrainMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -215,7 +215,8 @@ class StandbyTest {
         await().atMost(Duration.ofMinutes(2))
                 .untilAsserted(() -> assertThat(
                                 STANDBY.run("link status fetched --output json").out())
-                        .contains("offsets 10 to 24 of fetched-expiring:0", "created them again").doesNotContain("created it again"));
+                        .contains("offsets 10 to 24 of fetched-expiring:0", "created them again")
+                        .doesNotContain("created it again"));
         assertThat(STANDBY.read(replaced)).containsExactly("0=0", "1=1");
         STANDBY.succeed("link clear-gaps fetched");
         await().atMost(Duration.ofMinutes(2))

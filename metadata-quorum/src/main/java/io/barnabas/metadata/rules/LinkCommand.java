@@ -69,8 +69,7 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
     record AddMirrorTopic(
             @Tag(1) Link.Ref link,
             @Tag(2) MetadataCommand.CreateTopic topic,
-            @Tag(3) String sourceTopicId)
-            implements OfLink {}
+            @Tag(3) String sourceTopicId) implements OfLink {}
 
     /**
      * Changes the settings of a mirror topic of an active link, except {@link Link#FOLLOWS}, and adds partitions.

@@ -61,8 +61,7 @@ public final class MirrorTopicRules {
         }
         boolean isCopy = follows(topic).equals(link.source().follows(add.sourceTopicId()))
                 || follows(topic).equals(link.source().clusterId());
-        if (!topic.id().equals(id)
-                || !isCopy) {
+        if (!topic.id().equals(id) || !isCopy) {
             return new Outcome.Refused(
                     Refusal.TOPIC_ALREADY_EXISTS,
                     "topic '" + topic.name() + "' exists in this cluster, and is not a copy of the source's topic of"

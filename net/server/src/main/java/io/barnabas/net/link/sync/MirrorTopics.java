@@ -1,6 +1,5 @@
 package io.barnabas.net.link.sync;
 
-import io.barnabas.net.mirror.rules.DrainMark;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -15,6 +14,7 @@ import io.barnabas.net.mirror.TopicDestination;
 import io.barnabas.net.mirror.TopicFinding;
 import io.barnabas.net.mirror.rules.CopySettings;
 import io.barnabas.net.mirror.rules.CopySettings.Value;
+import io.barnabas.net.mirror.rules.DrainMark;
 import io.barnabas.net.mirror.rules.SettingChanges;
 import io.barnabas.net.storage.StorageLayout;
 import java.util.ArrayList;
@@ -138,7 +138,9 @@ final class MirrorTopics implements TopicDestination {
         Map<String, Value> settings = original.settings().orElse(Map.of());
         Value follows = settings.get(Link.FOLLOWS);
         String name = original.topic().name();
-        if (follows != null && DrainMark.refusal(name, follows.text()).isPresent() && image.topic(name).isEmpty()) {
+        if (follows != null
+                && DrainMark.refusal(name, follows.text()).isPresent()
+                && image.topic(name).isEmpty()) {
             // The mark of a drain names this cluster too, but only the source has these records now.
             return false;
         }

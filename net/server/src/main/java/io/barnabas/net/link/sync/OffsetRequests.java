@@ -8,8 +8,6 @@ import io.barnabas.net.compare.rules.Item;
 import io.barnabas.net.link.sync.rules.OffsetPlan;
 import io.barnabas.net.link.sync.rules.OffsetPlan.Position;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +15,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.ListOffsetsRequestData;
-import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /**
  * Has this cluster's coordinators store offsets.
@@ -35,7 +29,6 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
  */
 record OffsetRequests(Standby standby, Map<String, TopicInfo> mirrors) {
 
-    
     private static final short COMMIT_VERSION = 10;
 
     /** A node that is down must not hold up the groups of the others for long. */

@@ -2,10 +2,6 @@ package io.barnabas.net.link.sync;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.net.link.sync.rules.MirrorEnds;
-import io.barnabas.net.link.status.LinkSurvey;
-import java.util.function.Predicate;
-import java.util.Collection;
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -14,13 +10,16 @@ import io.barnabas.net.compare.rules.Item;
 import io.barnabas.net.config.GroupConfigs;
 import io.barnabas.net.link.report.LinkProblem;
 import io.barnabas.net.link.report.LinkProblem.Kind;
+import io.barnabas.net.link.status.LinkSurvey;
 import io.barnabas.net.link.sync.rules.ItemKind;
+import io.barnabas.net.link.sync.rules.MirrorEnds;
 import io.barnabas.net.link.sync.rules.OffsetPlan;
 import io.barnabas.net.link.sync.rules.OffsetPlan.Position;
 import io.barnabas.net.link.sync.rules.OffsetPlan.Sides;
 import io.barnabas.net.mirror.SourceGroups;
 import io.barnabas.net.mirror.rules.Origin;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -82,7 +81,7 @@ final class OffsetTask {
             for (Item group : batch) {
                 Sides sides = requireNonNull(groups.get(group));
                 OffsetPlan plan = OffsetPlan.of(sides, ends.verified());
- plan.waiting().forEach(id -> reportWaiting(id, ends));
+                plan.waiting().forEach(id -> reportWaiting(id, ends));
                 if (!plan.isEmpty()) {
                     writes.put(group, requests.write(group, plan));
                 } else if (!sides.source().isEmpty() && plan.waiting().isEmpty()) {

@@ -78,7 +78,8 @@ final class TopicTask {
         Optional<Link> owner = own.flatMap(present -> standby.image().links().owner(present.id()));
         if (topic.equals(TopicNames.SCHEMAS)
                 && owner.filter(other -> !other.id().equals(link.id()))
-                        .filter(other -> other.source().clusterId().equals(link.source().clusterId()))
+                        .filter(other ->
+                                other.source().clusterId().equals(link.source().clusterId()))
                         .isPresent()) {
             // Another link brings the same schemas.
             return;

@@ -2,13 +2,13 @@ package io.barnabas.net.link.sync.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.link.status.rules.LinkStatus;
-import io.barnabas.net.link.report.LinkProblem;
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
+import io.barnabas.net.link.report.LinkProblem;
+import io.barnabas.net.link.status.rules.LinkStatus;
 import io.barnabas.net.link.sync.rules.OffsetPlan.Position;
 import io.barnabas.net.link.sync.rules.OffsetPlan.Sides;
 import java.util.List;
