@@ -102,9 +102,13 @@ class FailoverTest {
                     .contains("--timeout has passed");
             assertThat(follows("drained")).isEmpty();
 
-            // This one outlasts the node that has begun it.
+            // This one outlasts a change of the selection, and the node that has begun it.
+            SOURCE.create("staying", 1);
+            STANDBY.succeed("link update drained --topic drained --topic staying");
             CompletableFuture<Run> drain = inBackground("link failover drained --drain --output json");
-            until(() -> !follows("drained").isEmpty());
+            until(() -> !follows("drained").isEmpty() && !follows("staying").isEmpty());
+            STANDBY.succeed("link update drained --topic drained");
+            until(() -> follows("staying").isEmpty());
             STANDBY.stop(
                     STANDBY.admin().describeMetadataQuorum().quorumInfo().get().leaderId());
             SOURCE.admin()

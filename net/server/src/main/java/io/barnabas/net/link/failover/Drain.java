@@ -16,6 +16,7 @@ import io.barnabas.net.link.status.rules.LinkWords;
 import io.barnabas.net.text.Words;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -254,6 +255,10 @@ final class Drain {
     private SourceTopics.Closing close(List<String> topics) {
         session.step("the source to close its topics");
         session.awaitCommand();
+        // A topic that has left the link since an earlier attempt does not move, and would be closed in both clusters.
+        Set<String> staying = new HashSet<>(source.closed());
+        topics.forEach(staying::remove);
+        source.open(staying);
         SourceTopics.Closing closing = source.close(topics, false);
         long startNs = System.nanoTime();
         while (!source.isRefusedEverywhere(closing.closed())) {
