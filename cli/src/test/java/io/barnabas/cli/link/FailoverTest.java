@@ -13,11 +13,14 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,6 +105,8 @@ class FailoverTest {
                     .contains("--timeout has passed");
             assertThat(follows("drained")).isEmpty();
 
+            checkThatADrainWaitsForMembers(partition);
+
             // This one outlasts a change of the selection, and the node that has begun it.
             SOURCE.create("staying", 1);
             STANDBY.succeed("link update drained --topic drained --topic staying");
@@ -134,6 +139,28 @@ class FailoverTest {
         STANDBY.write(partition, 11, 12);
         assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("move to cluster");
         assertThat(STANDBY.succeed("link failover drained --drain")).contains("Nothing is lost", "failed over before");
+    }
+
+    /** A group with a member on the standby does not get the source's offsets. */
+    private static void checkThatADrainWaitsForMembers(TopicPartition partition) throws Exception {
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", STANDBY.bootstrap(), "group.id", "readers", "enable.auto.commit", false);
+        try (var member = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            member.subscribe(List.of(partition.topic()));
+            until(() -> {
+                member.poll(Duration.ofMillis(50));
+                return !member.assignment().isEmpty();
+            });
+            SOURCE.admin()
+                    .alterConsumerGroupOffsets("readers", Map.of(partition, new OffsetAndMetadata(5)))
+                    .all()
+                    .get();
+            // A slow machine needs more time to reach that step.
+            AtomicInteger timeoutMs = new AtomicInteger();
+            until(() -> STANDBY.fail("link failover drained --drain --timeout " + timeoutMs.addAndGet(500) + "ms")
+                    .contains("let their sessions expire): readers"));
+            assertThat(follows(partition.topic())).isEmpty();
+        }
     }
 
     private static CompletableFuture<Run> inBackground(String line) {

@@ -153,6 +153,7 @@ final class Drain {
     /** Fails the link over, or returns early when something has changed. */
     private void attempt(Link pinned) {
         synchronize();
+        awaitGroups(pinned);
         catchUp(pinned);
         Link link = unchanged(pinned);
         List<String> topics = topics(link);
@@ -160,10 +161,8 @@ final class Drain {
         SourceTopics.Closing closing = close(topics);
         Map<TopicPartition, Long> ends = copyTheRest(link, partitions, closing);
 
-        DrainComparison comparison =
-                new DrainComparison(source, new ComparedStandby(broker), session, this::synchronize);
         Optional<List<String>> notes =
-                comparison.run(link, MirrorLeaders.topics(broker.quorum().image(), link), ends);
+                comparison().run(link, MirrorLeaders.topics(broker.quorum().image(), link), ends);
         session.step("the last checks");
         if (notes.isEmpty()
                 || !Set.copyOf(failover.partitions(unchanged(pinned))).equals(ends.keySet())) {
@@ -184,6 +183,24 @@ final class Drain {
         session.awaitCommand();
         proposal = new Proposal(status, allNotes);
         failover.commit(link, ends);
+    }
+
+    private DrainComparison comparison() {
+        return new DrainComparison(source, new ComparedStandby(broker), session, this::synchronize);
+    }
+
+    /** Waits until every group can get its offsets. A cluster that was the primary may still list members that have crashed. */
+    private void awaitGroups(Link link) {
+        while (true) {
+            List<String> held = comparison().heldGroups(source.stableEnds(failover.partitions(unchanged(link))));
+            if (held.isEmpty()) {
+                return;
+            }
+            session.waitingFor(
+                    "groups that are behind the source to lose their members in this cluster (stop them, or let"
+                            + " their sessions expire): " + Words.some(held));
+            session.pause(POLL);
+        }
     }
 
     /** Returns the link with its present topics, unless its state or its definition has changed. */

@@ -38,7 +38,8 @@ import org.apache.kafka.common.TopicPartition;
 record DrainComparison(SourceTopics source, ComparedStandby copy, DrainSession session, Runnable synchronize) {
 
     /**
-     * Returns notes for the report if the clusters are equal; empty when the source has taken more records meanwhile.
+     * Returns notes for the report if the clusters are equal; empty when the source has taken more records meanwhile,
+     * or a group has become one of the {@link #heldGroups}.
      *
      * @param ends the offsets at which the partitions end in both clusters
      * @throws LinkException when they differ
@@ -65,6 +66,9 @@ record DrainComparison(SourceTopics source, ComparedStandby copy, DrainSession s
                     + Words.some(records.sampled()) + ".");
         }
         comparison.addGroups(copyGroups(ends, notes));
+        if (!heldGroups(ends).isEmpty()) {
+            return Optional.empty();
+        }
         comparison.addTopics(topics(link, mirrors), Map.of());
         Comparison result = comparison
                 .result()
@@ -81,6 +85,23 @@ record DrainComparison(SourceTopics source, ComparedStandby copy, DrainSession s
                     + Words.count(result.unexpected().size(), "difference"));
         }
         return Optional.of(notes);
+    }
+
+    /** Returns the groups that are behind the source's, and that the link cannot move because they have members here. */
+    List<String> heldGroups(Map<TopicPartition, Long> ends) {
+        Map<Item, Map<TopicPartition, OffsetAndMetadata>> groups = positions(ends);
+        groups.keySet().removeIf(group -> !copy.isInUse(group));
+        Description original = new Description();
+        groups.forEach((group, positions) ->
+                positions.forEach((id, position) -> original.position(group, id, position.offset())));
+        Description here = new Description();
+        copy.positions(here, groups.keySet());
+        return Comparison.of(original, here).differences().stream()
+                .filter(one -> !one.isGreaterInResult())
+                .map(one -> one.item().name())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static boolean isGrowth(Difference one) {
