@@ -1,6 +1,8 @@
 package io.barnabas.log;
 
+import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.ProducerEntry;
+import io.barnabas.log.rules.SearchTerm;
 import io.barnabas.log.rules.TransactionEnd;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -11,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.IsolationLevel;
 
 /**
- * One replica of one partition. No method waits for the disk or the network but {@link #read}; all may be called from any
- * thread.
+ * One replica of one partition. No method waits for the disk or the network but {@link #read} and {@link
+ * #lastCandidates}; all may be called from any thread.
  */
 public interface PartitionReplica {
 
@@ -146,6 +148,18 @@ public interface PartitionReplica {
     /** Answers a ListOffsets query within the records below the high watermark. */
     default CompletableFuture<TimestampOffset> offsetFor(OffsetQuery query) {
         return offsetFor(query, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    /**
+     * Returns the newest offsets from {@code fromOffset} on and below {@code toOffset} that may have a record with a key or a
+     * header. No record between the result's end and {@code toOffset} has it. The result begins below {@code toOffset}, and
+     * a search goes on below its beginning. It is empty when one step has excluded all that it has looked at; where there are
+     * no filters it can be of any length. Waits for the disk, and a few seconds at most for the remote storage.
+     *
+     * @param toOffset above {@code fromOffset}, and at most the high watermark
+     */
+    default OffsetRange lastCandidates(SearchTerm term, long fromOffset, long toOffset) {
+        return new OffsetRange(fromOffset, toOffset);
     }
 
     /**

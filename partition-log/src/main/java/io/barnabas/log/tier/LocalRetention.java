@@ -2,10 +2,10 @@ package io.barnabas.log.tier;
 
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.RetentionRule;
 import io.barnabas.log.rules.SegmentFacts;
 import io.barnabas.log.tier.rules.Manifest;
-import io.barnabas.log.tier.rules.OffsetRange;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import io.barnabas.log.tier.rules.SweepRule;

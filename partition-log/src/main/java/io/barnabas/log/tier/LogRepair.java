@@ -1,9 +1,9 @@
 package io.barnabas.log.tier;
 
 import io.barnabas.log.RemoteStorageConfig;
+import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.tier.rules.Manifest;
-import io.barnabas.log.tier.rules.OffsetRange;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import java.io.IOException;
 import org.slf4j.Logger;

@@ -1,9 +1,9 @@
 package io.barnabas.log.tier;
 
 import io.barnabas.log.PartitionReplica.Leadership;
+import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.log.tier.rules.Manifest;
-import io.barnabas.log.tier.rules.OffsetRange;
 import io.barnabas.log.tier.rules.SegmentName;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,8 +1,8 @@
 package io.barnabas.log.tier;
 
 import io.barnabas.log.RemoteStorageConfig;
+import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.tier.rules.Manifest;
-import io.barnabas.log.tier.rules.OffsetRange;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.log.tier.rules.SegmentName;
 import io.barnabas.log.tier.rules.SweepRule;

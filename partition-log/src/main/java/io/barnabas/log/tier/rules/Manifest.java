@@ -1,6 +1,7 @@
 package io.barnabas.log.tier.rules;
 
 import io.barnabas.log.PartitionReplica.EpochEnd;
+import io.barnabas.log.rules.OffsetRange;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

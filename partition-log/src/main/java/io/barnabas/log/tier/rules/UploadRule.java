@@ -1,5 +1,6 @@
 package io.barnabas.log.tier.rules;
 
+import io.barnabas.log.rules.OffsetRange;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.replication.rules.LeaderHistory;
+import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.RetentionRule;
 import io.barnabas.log.rules.SegmentFacts;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.barnabas.net.backup.read;
 
+import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.tier.RemoteBatches;
 import io.barnabas.log.tier.StoredPartition;
 import io.barnabas.log.tier.rules.Manifest;
-import io.barnabas.log.tier.rules.OffsetRange;
 import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.net.Causes;

@@ -1,4 +1,4 @@
-package io.barnabas.log.tier.rules;
+package io.barnabas.log.rules;
 
 /** The offsets from {@code from} on and below {@code to}. */
 public record OffsetRange(long from, long to) {
