@@ -71,6 +71,7 @@ class ArchitectureTest {
                         | offsets         | (root)
                         | config          | security.login text
                         | client          | text schema.format
+                        | delay.header    | text
                         | manual          |
                         | telemetry       |
                         | link.report     |

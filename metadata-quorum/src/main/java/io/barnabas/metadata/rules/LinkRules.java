@@ -184,6 +184,10 @@ public final class LinkRules {
             failedOver = failedOver.withMirror(topic.id(), mirror.getValue().withForkOffsets(forkOffsets));
             next = next.withTopic(topic.withConfigs(Map.of(), List.of(Link.FOLLOWS)));
         }
+        for (UUID id : link.mirrors().keySet()) {
+            next = ScheduleTopicRules.reconcile(
+                    next, next.topic(id).orElseThrow().name(), index);
+        }
         return done(next.withLink(failedOver));
     }
 

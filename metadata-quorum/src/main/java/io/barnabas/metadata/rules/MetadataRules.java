@@ -53,11 +53,12 @@ public final class MetadataRules {
             case MetadataCommand.UnregisterNode unregister -> unregisterNode(image, unregister, index);
             case MetadataCommand.ReserveNodeId reserve -> NodeIdRules.reserve(image, reserve);
             case MetadataCommand.PrepareOffsetsTopic prepare -> prepareOffsetsTopic(image, prepare);
-            case MetadataCommand.CreateTopic create -> createTopic(image, create, index);
+            case MetadataCommand.CreateTopic create ->
+                ScheduleTopicRules.afterChange(image, create.name(), createTopic(image, create, index), index);
             case MetadataCommand.CreatePartitions create ->
-                unlessMirrored(image, create.topic(), createPartitions(image, create, index));
+                changeTopic(image, create.topic(), createPartitions(image, create, index), index);
             case MetadataCommand.DeleteTopic delete -> deleteTopic(image, delete);
-            case MetadataCommand.AlterConfigs alter -> alterConfigs(image, alter);
+            case MetadataCommand.AlterConfigs alter -> alterConfigs(image, alter, index);
             case MetadataCommand.LeadersElected elected -> leadersElected(image, elected);
             case MetadataCommand.AllocateProducerIds allocate -> allocateProducerIds(image, allocate);
             case MetadataCommand.ReassignPartition reassign -> ReassignmentRules.reassign(image, reassign, index);
@@ -213,7 +214,7 @@ public final class MetadataRules {
                         : new OffsetsTopic(prepare.topicId(), prepare.partitions()).addTo(image));
     }
 
-    private static Outcome createTopic(MetadataImage image, MetadataCommand.CreateTopic create, long index) {
+    static Outcome createTopic(MetadataImage image, MetadataCommand.CreateTopic create, long index) {
         Optional<String> validationError = TopicNames.validationError(create.name());
         if (validationError.isPresent()) {
             return refuse(Refusal.INVALID_TOPIC_NAME, validationError.get());
@@ -378,6 +379,11 @@ public final class MetadataRules {
         };
     }
 
+    /** Returns the outcome of a client's change to a topic, by the rules of mirror topics and of schedule topics. */
+    private static Outcome changeTopic(MetadataImage image, String topic, Outcome outcome, long index) {
+        return ScheduleTopicRules.afterChange(image, topic, unlessMirrored(image, topic, outcome), index);
+    }
+
     /** Returns the outcome of a client's change to a topic, unless only the topic's link may make that change. */
     private static Outcome unlessMirrored(MetadataImage image, String topic, Outcome outcome) {
         return outcome instanceof Outcome.Changed changed
@@ -391,16 +397,19 @@ public final class MetadataRules {
 
     private static Outcome deleteTopic(MetadataImage image, MetadataCommand.DeleteTopic delete) {
         return image.topic(delete.topicId())
-                .map(topic -> done(image.withoutTopic(topic)))
+                .map(topic -> ScheduleTopicRules.delete(image, topic))
                 .orElseGet(() -> refuse(Refusal.UNKNOWN_TOPIC, "no topic has the id " + delete.topicId()));
     }
 
-    private static Outcome alterConfigs(MetadataImage image, MetadataCommand.AlterConfigs alter) {
+    private static Outcome alterConfigs(MetadataImage image, MetadataCommand.AlterConfigs alter, long index) {
         return switch (alter.resource()) {
             case ConfigResource.Topic(String name) ->
                 image.topic(name)
-                        .map(topic -> unlessMirrored(
-                                image, name, done(image.withTopic(topic.withConfigs(alter.set(), alter.unset())))))
+                        .map(topic -> changeTopic(
+                                image,
+                                name,
+                                done(image.withTopic(topic.withConfigs(alter.set(), alter.unset()))),
+                                index))
                         .orElseGet(() -> refuse(Refusal.UNKNOWN_TOPIC, "topic '" + name + "' does not exist"));
             case ConfigResource.Group group -> done(alterOtherConfigs(image, alter));
             case ConfigResource.Node node -> done(alterOtherConfigs(image, alter));

@@ -51,7 +51,7 @@ public final class MirrorTopicRules {
                 image.topic(id).or(() -> image.topic(add.topic().name()));
         Map<UUID, MirrorTopic> mirror = Map.of(id, new MirrorTopic(add.sourceTopicId(), index, List.of()));
         if (present.isEmpty()) {
-            Outcome created = MetadataRules.apply(image, add.topic(), index);
+            Outcome created = MetadataRules.createTopic(image, add.topic(), index);
             return created instanceof Outcome.Changed changed ? close(changed.image(), link, mirror, index) : created;
         }
         TopicInfo topic = present.get();

@@ -56,6 +56,8 @@ public final class FeatureLevels {
         QUORUM_RECOVERY(7, "recovery of the metadata quorum by one command"),
         /** Values in the group store begin with their offset in that topic, which earlier releases cannot read. */
         OFFSETS_TOPIC(7, "the topic __consumer_offsets"),
+        /** A command that changes a topic with {@code delay.enable} also changes its schedule topic. */
+        DELAYED_DELIVERY(8, "delayed delivery"),
         /** The metadata has links, and their mirror topics. */
         LINKS(8, "links that mirror another cluster");
 

@@ -21,9 +21,6 @@ public final class LostTopic {
     /** Leaves room for the prefix and a number. */
     private static final int MAX_ORIGINAL_LENGTH = 240;
 
-    /** More than the headers that saving adds to a record. */
-    private static final int HEADER_BYTES = 4 << 10;
-
     private LostTopic() {}
 
     /** Returns the name of the original, if this value of {@code follows} marks a lost topic. */
@@ -68,7 +65,7 @@ public final class LostTopic {
 
     /** Returns the size of the largest batch of a lost topic. The original's limit may have been higher earlier. */
     public static int maxBatchBytes(Map<String, String> node) {
-        return TopicConfigs.largestBatch(TopicConfigs.MESSAGE_MAX_BYTES.in(node)) + HEADER_BYTES;
+        return TopicConfigs.largestBatchWithNotes(node);
     }
 
     /**

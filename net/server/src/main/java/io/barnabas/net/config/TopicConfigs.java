@@ -9,7 +9,9 @@ import static io.barnabas.net.config.ValueType.oneOf;
 import static io.barnabas.net.config.ValueType.text;
 
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.net.text.Spelling;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +31,9 @@ public final class TopicConfigs {
 
     /** The largest batch that the Raft transport carries. */
     private static final int RAFT_TAKES = 256 << 20;
+
+    /** More than the headers that a node adds to a record that it stores again. */
+    private static final int NOTE_BYTES = 4 << 10;
 
     /** The local retention that stands for the retention of the whole log. */
     private static final long AS_WHOLE = -2;
@@ -158,6 +163,15 @@ public final class TopicConfigs {
             Ids of the cluster and the topic of which this topic is a copy, as 'barnabas follow' or a link sets them. Clients
             cannot write to it meanwhile.""");
 
+    public static final Setting<Boolean> DELAY_ENABLE = TOPIC.add(ScheduleTopics.ENABLE, bool(), false, """
+            Whether records can be scheduled for the topic, in its schedule topic later.TOPIC. Records that are waiting when
+            it is switched off are still delivered.""");
+    public static final Setting<Long> DELAY_MAX_MS = TOPIC.add(
+            ScheduleTopics.MAX_DELAY, longInteger(1), Duration.ofDays(366).toMillis(), """
+            Longest time for which a record can be scheduled ahead.""");
+    public static final Setting<Boolean> DELAY_SCHEDULE = TOPIC.add(ScheduleTopics.MARK, bool(), false, """
+            Whether this is the schedule topic of another topic. The cluster sets it.""");
+
     public static final Setting<Boolean> KEY_SCHEMA_VALIDATION = schemaValidation("key");
     public static final Setting<String> KEY_SUBJECT_STRATEGY = subjectStrategy("key");
     public static final Setting<Boolean> VALUE_SCHEMA_VALIDATION = schemaValidation("value");
@@ -271,9 +285,9 @@ public final class TopicConfigs {
 
     /** Returns the error message for an unknown setting. */
     public static String unknown(String name) {
-        // The cluster of which a topic is a copy is not set by hand.
+        // The marks of copies and of schedule topics are not set by hand.
         List<String> usual = shownFor(Map.of()).keySet().stream()
-                .filter(known -> !known.equals(FOLLOWS.name()))
+                .filter(known -> !known.equals(FOLLOWS.name()) && !known.equals(DELAY_SCHEDULE.name()))
                 .toList();
         return "unknown topic config '" + name + "'; did you mean " + Spelling.closest(name, usual) + "?";
     }
@@ -358,6 +372,26 @@ public final class TopicConfigs {
 
     /** Returns a partition's effective settings, all but its tiering. Stored values are not validated again: the rules may have changed since. */
     public static LogConfig resolve(Map<String, String> overrides, Map<String, String> node) {
+        return logConfig(ScheduleTopics.isMarked(overrides) ? ofSchedule(overrides, node) : overrides, node);
+    }
+
+    /**
+     * Returns the overrides in force for a schedule topic, also while it is a copy. Its leader appends waiting records again
+     * with more headers, so its batches may be larger than those of any target.
+     */
+    private static Map<String, String> ofSchedule(Map<String, String> overrides, Map<String, String> node) {
+        Map<String, String> inForce = new HashMap<>(overrides);
+        inForce.putAll(ScheduleTopics.FIXED_SETTINGS);
+        inForce.put(MAX_MESSAGE_BYTES.name(), Integer.toString(largestBatchWithNotes(node)));
+        return inForce;
+    }
+
+    /** Returns the size of the largest batch of any topic after a node has added headers of its own to a record. */
+    public static int largestBatchWithNotes(Map<String, String> node) {
+        return largestBatch(MESSAGE_MAX_BYTES.in(node)) + NOTE_BYTES;
+    }
+
+    private static LogConfig logConfig(Map<String, String> overrides, Map<String, String> node) {
         List<String> policies = CLEANUP_POLICY.in(overrides, node);
         int internalSegmentBytes = INTERNAL_SEGMENT_BYTES.in(overrides);
         return new LogConfig(

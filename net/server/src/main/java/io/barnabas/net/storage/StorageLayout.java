@@ -1,6 +1,7 @@
 package io.barnabas.net.storage;
 
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.metadata.rules.ScheduleTopicRules;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -34,7 +35,7 @@ public final class StorageLayout {
     public static final String ID = "storage.id";
 
     /** The key of the generation among a topic's settings. */
-    public static final String GENERATION = "remote.storage.generation";
+    public static final String GENERATION = ScheduleTopicRules.STORAGE_GENERATION;
 
     private StorageLayout() {}
 

@@ -1,6 +1,7 @@
 package io.barnabas.net.api.config;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.ScheduleTopicRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupOverrides;
 import io.barnabas.metadata.rules.image.ConfigResource;
@@ -161,6 +162,7 @@ final class ConfigChanges {
             return TopicConfigs.validationError(
                             alter.set(), after, broker.nodeSettings().inForce())
                     .or(() -> StorageLayout.validationError(image, topic.configs(), after))
+                    .or(() -> ScheduleTopicRules.levelError(image, alter.set()))
                     .map(validationError -> done(Errors.INVALID_CONFIG, validationError))
                     .orElseGet(() -> propose(
                             new MetadataCommand.AlterConfigs(

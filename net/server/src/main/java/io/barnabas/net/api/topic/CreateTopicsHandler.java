@@ -1,6 +1,7 @@
 package io.barnabas.net.api.topic;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.ScheduleTopicRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.net.api.HashFloodSafe;
 import io.barnabas.net.api.Partitions;
@@ -89,7 +90,8 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         topic.configs().forEach(config -> configs.put(config.name(), config.value()));
         Optional<String> validationError = TopicConfigs.validationError(
                         configs, broker.nodeSettings().inForce())
-                .or(() -> StorageLayout.validationError(broker.quorum().image(), Map.of(), configs));
+                .or(() -> StorageLayout.validationError(broker.quorum().image(), Map.of(), configs))
+                .or(() -> ScheduleTopicRules.levelError(broker.quorum().image(), configs));
         if (validationError.isPresent()) {
             return fail(result, Errors.INVALID_CONFIG, validationError.get());
         }
