@@ -163,7 +163,8 @@ class CommittedTruncationTest {
                 UUID partition = hosts.create("t", SMALL);
                 write(hosts.leader(partition), "old", 12);
                 hosts.seal(partition);
-                // This empties the journal. The power cut spares RocksDB, where a log that fails with records in the journal
+                // This empties the journal. The power cut spares RocksDB, where a log that fails with records in the
+                // journal
                 // would note them as lost.
                 hosts.stop(1);
                 hosts.start(1);

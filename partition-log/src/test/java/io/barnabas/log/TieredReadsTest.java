@@ -255,9 +255,12 @@ class TieredReadsTest {
                 .with(new LogConfig.Tiering(TieredPartition.DIRECTORY, true, -1, -1));
         try (TieredPartition partition = new TieredPartition(directory, 2, backedUp)) {
             partition.store.fail("put");
-            for (int i = 0; i < 100; i++) {
+            // A batch is refused when a busy machine causes an election.
+            while (partition.leader().offsets().logEndOffset() < 100) {
                 partition.send(Batches.keyed("key", "x".repeat(100)));
             }
+            until(() ->
+                    assertThat(partition.leader().offsets().lastStableOffset()).isEqualTo(100));
             until(() -> assertThat(partition.store.count("put")).isGreaterThan(1));
             assertThat(partition.readAll()).hasSize(100);
 
