@@ -38,6 +38,7 @@ class ArchitectureTest {
                         | node.rules      |
             handlers    | api             | health schema share kafka storage config client telemetry security.access
                         |                 | security.login security.quota text frame (root) balance offsets link.status mirror
+                        |                 | delay.intake
                         | http            | metrics health schema share topic kafka config client manual telemetry
                         |                 | security.access security.login text proto tls (root) schema.rules
                         |                 | schema.format balance link.status link.message link.failover
@@ -45,6 +46,7 @@ class ArchitectureTest {
                         | balance         | kafka config client text (root)
                         | health          | backup kafka config client security.access text link.status link.report
                         | backup          | kafka storage config client security.access (root)
+                        | delay.intake    | schema kafka config delay.header text
                         | schema          | topic kafka mirror config security.access (root) schema.cache schema.rules
                         |                 | schema.format
                         | share           | topic kafka config

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,6 +75,9 @@ final class BalanceRules {
             return new Outcome.Refused(Refusal.INVALID_REPLICATION_FACTOR, "the replication factor must be at least 1");
         }
         Map<UUID, Integer> all = new HashMap<>(image.balance().replicationFactors());
+        factors.forEach((id, factor) -> image.topic(id)
+                .flatMap(topic -> ScheduleTopics.scheduleOf(image, topic.name()))
+                .ifPresent(schedule -> all.put(schedule.id(), factor)));
         all.putAll(factors);
         return done(withOpenFactors(image, all));
     }

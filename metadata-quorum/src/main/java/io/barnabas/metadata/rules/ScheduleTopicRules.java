@@ -47,6 +47,10 @@ public final class ScheduleTopicRules {
             "leader.replication.throttled.replicas",
             "follower.replication.throttled.replicas");
 
+    /** Trimming frees whole segments only. */
+    private static final Map<String, String> SMALL_SEGMENTS =
+            Map.of("segment.bytes", Integer.toString(64 << 20), "segment.ms", "86400000");
+
     private ScheduleTopicRules() {}
 
     /** Returns why these settings may not be proposed yet: an earlier release would apply the command differently. */
@@ -149,7 +153,7 @@ public final class ScheduleTopicRules {
                 UUID.nameUUIDFromBytes((target.id() + "/" + index).getBytes(StandardCharsets.UTF_8)),
                 ScheduleTopics.nameFor(target.name()),
                 MetadataRules.partitions(image, 0, replicas, index),
-                Map.of());
+                SMALL_SEGMENTS);
         return image.withTopic(withSettings(created, target, index));
     }
 

@@ -195,7 +195,7 @@ public final class RecordStream implements AutoCloseable {
     }
 
     /** The record's decompressed size in bytes. */
-    int length() {
+    public int length() {
         return recordLength;
     }
 
@@ -228,7 +228,7 @@ public final class RecordStream implements AutoCloseable {
     }
 
     /** Whether the record has a key, which is skipped unless {@link #key} has read it. */
-    boolean hasKey() throws UnreadableRecordsException {
+    public boolean hasKey() throws UnreadableRecordsException {
         return (part == Part.KEY ? key(null) : keyLength) >= 0;
     }
 

@@ -5,6 +5,7 @@ import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.image.RecoveryState;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.net.Causes;
 import io.barnabas.net.backup.MetadataBackups;
 import io.barnabas.net.balance.Balancer;
@@ -119,7 +120,8 @@ final class NodeStartup {
         AccessControl access = new AccessControl(
                 config.clients().access(),
                 () -> quorum.image().security().rules(),
-                topic -> LostTopic.originalOf(quorum.image(), topic));
+                topic -> LostTopic.originalOf(quorum.image(), topic),
+                topic -> ScheduleTopics.targetOrSelf(quorum.image(), topic));
         DecompressionBudget unpacking = new DecompressionBudget(context.memory().unpacking());
         SchemaRegistry schemas = new SchemaRegistry(broker, unpacking);
         Balancer balancer = new Balancer(broker);

@@ -28,6 +28,7 @@ final class BatchSchemaIds implements RecordValidator {
     private static final int MAX_IDS = 1_000;
 
     private final SchemaValidation validation;
+    private final @Nullable OtherHeaders others;
     private final Side key;
     private final Side value;
     private final Prefix headerName = new Prefix();
@@ -72,7 +73,12 @@ final class BatchSchemaIds implements RecordValidator {
         }
     }
 
-    BatchSchemaIds(SchemaValidation validation, Optional<SchemaPolicy> keys, Optional<SchemaPolicy> values) {
+    BatchSchemaIds(
+            SchemaValidation validation,
+            Optional<SchemaPolicy> keys,
+            Optional<SchemaPolicy> values,
+            @Nullable OtherHeaders others) {
+        this.others = others;
         this.validation = validation;
         this.key = new Side(keys, SchemaId.KEY_HEADER);
         this.value = new Side(values, SchemaId.VALUE_HEADER);
@@ -89,9 +95,12 @@ final class BatchSchemaIds implements RecordValidator {
         boolean hasKey = record.key(key.prefix.cleared()) >= 0;
         boolean hasValue = record.value(value.prefix.cleared()) >= 0;
         for (int left = record.headers(); left > 0; left--) {
-            record.headerKey(headerName.cleared());
+            record.headerKey(others == null ? headerName.cleared() : both(headerName.cleared(), others.name()));
             Side named = headerName.is(key.headerBytes) ? key : headerName.is(value.headerBytes) ? value : null;
-            record.headerValue(named == null ? null : named.prefix.cleared());
+            record.headerValue(named != null ? named.prefix.cleared() : others == null ? null : others.value());
+        }
+        if (others != null && !others.needsSchemas()) {
+            return;
         }
         if (hasKey) {
             note(key, record.index());
@@ -99,6 +108,13 @@ final class BatchSchemaIds implements RecordValidator {
         if (hasValue) {
             note(value, record.index());
         }
+    }
+
+    private static Pieces both(Pieces first, Pieces second) {
+        return (piece, offset, length) -> {
+            first.take(piece, offset, length);
+            second.take(piece, offset, length);
+        };
     }
 
     private void note(Side side, int index) {

@@ -5,6 +5,7 @@ import io.barnabas.log.DecompressionBudget;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.Causes;
@@ -206,7 +207,10 @@ public final class SchemaRegistry {
     private RegistryApi api() {
         RegistryApi made = api;
         if (made == null) {
-            made = new RegistryApi(parsers, () -> broker.quorum().image().clusterId());
+            made = new RegistryApi(
+                    parsers,
+                    () -> broker.quorum().image().clusterId(),
+                    topic -> ScheduleTopics.targetOrSelf(broker.quorum().image(), topic));
             api = made;
         }
         return made;

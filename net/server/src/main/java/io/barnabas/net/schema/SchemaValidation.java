@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,11 +65,18 @@ public final class SchemaValidation {
 
     /** Returns the validator for one batch of a topic. */
     public RecordValidator validator(TopicInfo topic) {
+        return validator(topic, null).orElse(RecordValidator.NONE);
+    }
+
+    /** Returns a validator that passes the headers on to a second reader; empty when the topic validates no schemas. */
+    public Optional<RecordValidator> validator(TopicInfo topic, @Nullable OtherHeaders others) {
         Optional<SchemaPolicy> keys =
                 policy(topic, "key", TopicConfigs.KEY_SCHEMA_VALIDATION, TopicConfigs.KEY_SUBJECT_STRATEGY);
         Optional<SchemaPolicy> values =
                 policy(topic, "value", TopicConfigs.VALUE_SCHEMA_VALIDATION, TopicConfigs.VALUE_SUBJECT_STRATEGY);
-        return keys.isEmpty() && values.isEmpty() ? RecordValidator.NONE : new BatchSchemaIds(this, keys, values);
+        return keys.isEmpty() && values.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BatchSchemaIds(this, keys, values, others));
     }
 
     private static Optional<SchemaPolicy> policy(

@@ -79,7 +79,8 @@ class LostTopicTest {
         Access anna = new AccessControl(
                         new AccessControl.Settings(true, Set.of(), false),
                         () -> rules,
-                        name -> LostTopic.originalOf(image, name))
+                        name -> LostTopic.originalOf(image, name),
+                        name -> name)
                 .of("User:anna", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 
         assertThat(anna.allowsTopic(Operation.READ, "lost.salaries")).isFalse();

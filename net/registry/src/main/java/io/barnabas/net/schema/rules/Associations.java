@@ -88,7 +88,7 @@ final class Associations {
     private static Stream<ObjectNode> named(Call call, String namespace, String name) {
         Stream<ObjectNode> all = name.equals(ANY)
                 ? call.image().values(RecordKeys.prefix(RecordKeys.ASSOCIATION))
-                : where(call.image(), NAME, name);
+                : where(call.image(), NAME, call.governingTopic(name));
         if (namespace.isEmpty() || namespace.equals(ANY)) {
             return all;
         }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** One request while it is answered: its parameters, its user's permissions, and the draft of its records. */
@@ -20,6 +21,7 @@ final class Call {
     private final Draft draft;
     private final Parsers parsers;
     private final String clusterId;
+    private final UnaryOperator<String> governing;
 
     /**
      * Creates the call of a route.
@@ -33,7 +35,9 @@ final class Call {
             Optional<String> context,
             Draft draft,
             Parsers parsers,
-            String clusterId) {
+            String clusterId,
+            UnaryOperator<String> governing) {
+        this.governing = governing;
         this.request = request;
         this.parts = parts;
         this.context = context;
@@ -78,7 +82,29 @@ final class Call {
 
     /** The subject of the path, or the one for which it is an alias. */
     Subject subject() {
-        return Config.unaliased(image(), qualify(part("subject")));
+        return resolve(part("subject"));
+    }
+
+    /**
+     * Returns the subject that a name stands for. Serializers name a subject after the topic that they write to, so those of a
+     * schedule topic stand for the subjects of its target, except in a deletion.
+     */
+    Subject resolve(String name) {
+        Subject named = qualify(name);
+        String topic = named.topic();
+        boolean isOwn = topic.equals(named.name()) || request.method().equals("DELETE");
+        return Config.unaliased(
+                image(),
+                isOwn
+                        ? named
+                        : new Subject(
+                                named.context(),
+                                governingTopic(topic) + named.name().substring(topic.length())));
+    }
+
+    /** Returns the topic whose subjects a topic uses. */
+    String governingTopic(String topic) {
+        return governing.apply(topic);
     }
 
     /** The version of the path. */

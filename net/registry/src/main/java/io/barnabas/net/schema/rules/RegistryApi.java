@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ public final class RegistryApi {
 
     private final Parsers parsers;
     private final Supplier<String> clusterId;
+    private final UnaryOperator<String> governing;
     private final List<Route> routes = new ArrayList<>();
 
     /**
@@ -62,6 +64,12 @@ public final class RegistryApi {
     }
 
     public RegistryApi(Parsers parsers, Supplier<String> clusterId) {
+        this(parsers, clusterId, UnaryOperator.identity());
+    }
+
+    /** @param governing gives the topic whose subjects a topic uses: its target for a schedule topic, and else itself */
+    public RegistryApi(Parsers parsers, Supplier<String> clusterId, UnaryOperator<String> governing) {
+        this.governing = governing;
         this.parsers = parsers;
         this.clusterId = clusterId;
         add("GET /", call -> Json.object());
@@ -156,7 +164,10 @@ public final class RegistryApi {
             Optional<Map<String, String>> parts = route.match(path);
             if (parts.isPresent() && route.method().equals(request.method())) {
                 Draft draft = new Draft(image, nowMs);
-                return run(route, new Call(request, parts.get(), context, draft, parsers, clusterId.get()), image);
+                return run(
+                        route,
+                        new Call(request, parts.get(), context, draft, parsers, clusterId.get(), governing),
+                        image);
             }
             refusal = parts.isPresent() ? RegistryError.METHOD_NOT_ALLOWED : refusal;
         }

@@ -82,7 +82,7 @@ final class SchemaRoutes {
             throw RegistryError.SCHEMA_NOT_FOUND.because(
                     "Schema " + call.part("id") + call.part("guid") + " not found.");
         }
-        Subject subject = Config.unaliased(call.image(), call.qualify(call.text("subject")));
+        Subject subject = call.resolve(call.text("subject"));
         return call.permissions().readable(call.resolver().find(id, subject), id);
     }
 }

@@ -38,7 +38,7 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
     public CompletionStage<AlterConfigsResponseData> handle(RequestContext context, AlterConfigsRequestData request) {
         AlterConfigsResponseData response = new AlterConfigsResponseData();
         List<CompletableFuture<?>> pending = new ArrayList<>();
-        ConfigChanges changes = new ConfigChanges(broker, balancer, context.access());
+        ConfigChanges changes = new ConfigChanges(broker, balancer, context);
         request.resources().forEach(resource -> changes.named(resource.resourceType(), resource.resourceName()));
         for (AlterConfigsResource resource : request.resources()) {
             AlterConfigsResourceResponse answer = new AlterConfigsResourceResponse()

@@ -1,7 +1,6 @@
 package io.barnabas.net.api.config;
 
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.ScheduleTopicRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupOverrides;
 import io.barnabas.metadata.rules.image.ConfigResource;
@@ -13,6 +12,8 @@ import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.api.Proposals;
+import io.barnabas.net.api.topic.ScheduleSettings;
+import io.barnabas.net.api.topic.TopicReadiness;
 import io.barnabas.net.balance.BalanceRequests;
 import io.barnabas.net.balance.rules.BalanceRequest;
 import io.barnabas.net.config.ClientMetricsConfigs;
@@ -24,9 +25,11 @@ import io.barnabas.net.config.NodeSettings;
 import io.barnabas.net.config.Setting;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.kafka.RequestContext;
 import io.barnabas.net.security.access.Access;
 import io.barnabas.net.storage.StorageLayout;
 import io.barnabas.net.storage.StorageSetup;
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -48,7 +51,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConfigChanges {
 
+    private static final long SCHEDULE_TIMEOUT_MS = 10_000;
+
     private final Broker broker;
+    private final EventLoop eventLoop;
     private final BalanceRequests balancer;
     private final Access access;
     private final Proposals proposals;
@@ -57,9 +63,10 @@ final class ConfigChanges {
     /** Completes when this node has caught up with the metadata quorum; begun by the first topic that is unknown here. */
     private Optional<CompletableFuture<Proposals.Answer>> caughtUp = Optional.empty();
 
-    ConfigChanges(Broker broker, BalanceRequests balancer, Access access) {
+    ConfigChanges(Broker broker, BalanceRequests balancer, RequestContext context) {
         this.balancer = balancer;
-        this.access = access;
+        this.access = context.access();
+        this.eventLoop = context.eventLoop();
         this.broker = broker;
         this.proposals = new Proposals(broker);
     }
@@ -162,15 +169,24 @@ final class ConfigChanges {
             return TopicConfigs.validationError(
                             alter.set(), after, broker.nodeSettings().inForce())
                     .or(() -> StorageLayout.validationError(image, topic.configs(), after))
-                    .or(() -> ScheduleTopicRules.levelError(image, alter.set()))
+                    .or(() -> ScheduleSettings.validationError(image, access, topic.name(), alter.set()))
                     .map(validationError -> done(Errors.INVALID_CONFIG, validationError))
                     .orElseGet(() -> propose(
                             new MetadataCommand.AlterConfigs(
                                     new ConfigResource.Topic(topic.name()),
                                     StorageLayout.withGeneration(alter.set(), image, topic.configs(), after),
                                     known(alter.unset(), TopicConfigs.all())),
-                            validateOnly));
+                            validateOnly))
+                    .thenCompose(result ->
+                            result.equals(Result.DONE) && !validateOnly && TopicConfigs.DELAY_ENABLE.in(alter.set())
+                                    ? awaitSchedule(topic.name()).thenApply(_ -> result)
+                                    : CompletableFuture.completedFuture(result));
         });
+    }
+
+    /** Lets a producer send to a new schedule topic, by any node, as soon as the change is answered. */
+    private CompletableFuture<Void> awaitSchedule(String topic) {
+        return new TopicReadiness(broker).awaitSchedule(topic, eventLoop, SCHEDULE_TIMEOUT_MS);
     }
 
     /** Refuses a change that is invalid or lacks a value, and goes on with any other. */

@@ -46,7 +46,7 @@ public final class IncrementalAlterConfigsHandler
             RequestContext context, IncrementalAlterConfigsRequestData request) {
         IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
         List<CompletableFuture<?>> pending = new ArrayList<>();
-        ConfigChanges changes = new ConfigChanges(broker, balancer, context.access());
+        ConfigChanges changes = new ConfigChanges(broker, balancer, context);
         request.resources().forEach(resource -> changes.named(resource.resourceType(), resource.resourceName()));
         for (AlterConfigsResource resource : request.resources()) {
             AlterConfigsResourceResponse answer = new AlterConfigsResourceResponse()

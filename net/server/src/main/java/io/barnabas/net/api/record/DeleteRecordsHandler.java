@@ -3,6 +3,7 @@ package io.barnabas.net.api.record;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.api.HashFloodSafe;
 import io.barnabas.net.api.Partitions;
@@ -89,7 +90,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 yield CompletableFuture.completedFuture(null);
             }
             case Partitions.Lookup.Led led
-            when !keepsByAge(led.topic()) || isMirrored(led.topic()) -> {
+            when !keepsByAge(led.topic()) || isMirrored(led.topic()) || holdsWaitingRecords(led.topic()) -> {
                 fill(answer, Errors.POLICY_VIOLATION, UNKNOWN_OFFSET);
                 yield CompletableFuture.completedFuture(null);
             }
@@ -103,6 +104,12 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     /** Only its link trims a mirror topic. */
     private boolean isMirrored(TopicInfo topic) {
         return broker.quorum().image().links().owner(topic.id()).isPresent();
+    }
+
+    /** Only its leader knows which records of a schedule topic are still needed. A copy is trimmed as its original is. */
+    private static boolean holdsWaitingRecords(TopicInfo topic) {
+        return ScheduleTopics.isSchedule(topic)
+                && TopicConfigs.FOLLOWS.in(topic.configs()).isEmpty();
     }
 
     /** Whether the topic deletes old records. A log that is only compacted keeps the newest record of each key for good. */

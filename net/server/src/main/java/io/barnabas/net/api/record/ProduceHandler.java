@@ -19,6 +19,7 @@ import io.barnabas.net.api.NodeEndpoints;
 import io.barnabas.net.api.Partitions;
 import io.barnabas.net.client.CopiedBatches;
 import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.delay.intake.ScheduleIntake;
 import io.barnabas.net.frame.HeldMemory;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
@@ -212,7 +213,12 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         ProducerContext producer = idempotent == null ? ProducerContext.NONE : idempotent;
         (copied.isEmpty()
                         ? led.replica()
-                                .append(batch, acks, producer, schemas.validator(led.topic()), held.another()::giveBack)
+                                .append(
+                                        batch,
+                                        acks,
+                                        producer,
+                                        ScheduleIntake.validator(broker, schemas, led.topic()),
+                                        held.another()::giveBack)
                         : copy(led, copied, acks, held))
                 .whenComplete((outcome, error) -> {
                     held.giveBack();

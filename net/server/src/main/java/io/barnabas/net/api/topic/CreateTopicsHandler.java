@@ -1,7 +1,6 @@
 package io.barnabas.net.api.topic;
 
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.ScheduleTopicRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.net.api.HashFloodSafe;
 import io.barnabas.net.api.Partitions;
@@ -91,7 +90,8 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         Optional<String> validationError = TopicConfigs.validationError(
                         configs, broker.nodeSettings().inForce())
                 .or(() -> StorageLayout.validationError(broker.quorum().image(), Map.of(), configs))
-                .or(() -> ScheduleTopicRules.levelError(broker.quorum().image(), configs));
+                .or(() -> ScheduleSettings.validationError(
+                        broker.quorum().image(), context.access(), topic.name(), configs));
         if (validationError.isPresent()) {
             return fail(result, Errors.INVALID_CONFIG, validationError.get());
         }
@@ -127,7 +127,10 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
                 .propose(context, command)
                 .thenComposeAsync(
                         answer -> created(context, command, result, answer)
-                                ? readiness.await(command.name(), context.eventLoop(), request.timeoutMs())
+                                ? CompletableFuture.allOf(
+                                        readiness.await(command.name(), context.eventLoop(), request.timeoutMs()),
+                                        readiness.awaitSchedule(
+                                                command.name(), context.eventLoop(), request.timeoutMs()))
                                 : CompletableFuture.completedFuture(null),
                         context.eventLoop());
     }

@@ -1,6 +1,7 @@
 package io.barnabas.net.api.topic;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.ClusterView;
@@ -20,7 +21,7 @@ import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
  * Waits until every partition of a topic has a leader and all nodes know the topic, so that the client that created it can
  * produce to it at once.
  */
-final class TopicReadiness {
+public final class TopicReadiness {
 
     private static final long POLL_MS = 10;
 
@@ -38,7 +39,7 @@ final class TopicReadiness {
 
     private final Broker broker;
 
-    TopicReadiness(Broker broker) {
+    public TopicReadiness(Broker broker) {
         this.broker = broker;
     }
 
@@ -52,6 +53,13 @@ final class TopicReadiness {
         long waitMs = Math.min(Math.max(0, timeoutMs) / 2, MAX_WAIT_MS);
         new Wait(topic, timer, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMs), ready).look();
         return ready;
+    }
+
+    /** The same for the schedule topic of a topic; completes at once when it has none. */
+    public CompletableFuture<Void> awaitSchedule(String target, EventLoop timer, long timeoutMs) {
+        return ScheduleTopics.scheduleOf(broker.quorum().image(), target)
+                .map(schedule -> await(schedule.name(), timer, timeoutMs))
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
     /** The wait for one topic. A partition that was seen with a leader is not looked at again. */

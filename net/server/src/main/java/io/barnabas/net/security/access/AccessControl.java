@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.server.authorizer.internals.CidrUtils;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -29,6 +30,7 @@ public final class AccessControl {
     private final Settings settings;
     private final Supplier<AccessRules> rules;
     private final Function<String, Optional<String>> originals;
+    private final UnaryOperator<String> governing;
 
     /**
      * How the access rules are applied.
@@ -44,14 +46,20 @@ public final class AccessControl {
     }
 
     public AccessControl(Settings settings, Supplier<AccessRules> rules) {
-        this(settings, rules, _ -> Optional.empty());
+        this(settings, rules, _ -> Optional.empty(), UnaryOperator.identity());
     }
 
     /**
      * @param originals gives, for a topic that holds records taken from another topic, the name of that one. Reading them needs
      *     permission for both, since a rule with a wildcard or a prefix may cover only the first.
+     * @param governing gives the topic whose rules alone hold for a topic: its target for a schedule topic, and else itself
      */
-    public AccessControl(Settings settings, Supplier<AccessRules> rules, Function<String, Optional<String>> originals) {
+    public AccessControl(
+            Settings settings,
+            Supplier<AccessRules> rules,
+            Function<String, Optional<String>> originals,
+            UnaryOperator<String> governing) {
+        this.governing = governing;
         this.settings = settings;
         this.rules = rules;
         this.originals = originals;
@@ -66,7 +74,7 @@ public final class AccessControl {
 
     /** Returns the access control as it would be after a change of the rules. */
     public AccessControl after(List<AccessRule> added, List<AccessRule> removed) {
-        return new AccessControl(settings, () -> rules.get().with(added, removed), originals);
+        return new AccessControl(settings, () -> rules.get().with(added, removed), originals, governing);
     }
 
     private static AccessRules.Caller caller(String principal, InetAddress address) {
@@ -103,7 +111,8 @@ public final class AccessControl {
             return original.isEmpty() || judge(operation, kind, original.get());
         }
 
-        private boolean judge(Operation operation, ResourceKind kind, String name) {
+        private boolean judge(Operation operation, ResourceKind kind, String asked) {
+            String name = kind == ResourceKind.TOPIC ? governing.apply(asked) : asked;
             Verdict verdict = current.judge(caller, operation, kind, name);
             boolean allowed = isAllowed(verdict);
             if (!allowed && audited) {

@@ -1,0 +1,82 @@
+package io.barnabas.net.delay.intake;
+
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.LogConfig;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.delay.header.ScheduleHeaders;
+import io.barnabas.net.delay.header.ScheduleRequest;
+import io.barnabas.net.text.Words;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.header.Header;
+
+/** Decides about one record of a producer. */
+@FunctionalInterface
+interface IntakeRule {
+
+    /** The room for the header that a record gets when it is delivered. */
+    int ORIGIN_BYTES = 256;
+
+    /**
+     * Returns why a record is refused; empty when it is accepted.
+     *
+     * @param headers those that begin with {@link ScheduleHeaders#PREFIX}
+     * @param bytes the record's size without compression
+     */
+    Optional<String> refusal(List<Header> headers, boolean hasKey, int bytes);
+
+    /** Returns the rule of a topic with {@code delay.enable}, which would hand a scheduled record to consumers at once. */
+    static IntakeRule ofTarget(MetadataImage image, TopicInfo target) {
+        return (headers, _, _) -> headers.isEmpty()
+                ? Optional.empty()
+                : Optional.of("it has the header " + headers.getFirst().key() + ", and topic '" + target.name()
+                        + "' would deliver it at once; send it to the schedule topic '"
+                        + ScheduleTopics.nameFor(target.name()) + "'"
+                        + (ScheduleTopics.scheduleOf(image, target.name()).isPresent()
+                                ? ""
+                                : ", which does not exist: set " + ScheduleTopics.ENABLE
+                                        + " to false and to true again"));
+    }
+
+    /**
+     * Returns the rule of a schedule topic. It refuses now what the target would refuse when no producer is waiting for the answer.
+     *
+     * @param node the node's settings
+     */
+    static IntakeRule ofSchedule(TopicInfo target, Map<String, String> node, long nowMs) {
+        LogConfig config = TopicConfigs.resolve(target.configs(), node);
+        long maxDelayMs = TopicConfigs.DELAY_MAX_MS.in(target.configs());
+        boolean isOpen = ScheduleTopics.isEnabled(target) && !config.isCopy();
+        String topic = "topic '" + target.name() + "'";
+        return (headers, hasKey, bytes) -> switch (ScheduleHeaders.parse(headers, hasKey, nowMs)) {
+            case ScheduleRequest.Invalid(String reason) -> Optional.of(reason);
+            case ScheduleRequest.Deliver _
+            when !isOpen ->
+                Optional.of(topic
+                        + (config.isCopy()
+                                ? " is a copy of another topic, and clients cannot write to it"
+                                : " accepts no scheduled records, since its " + ScheduleTopics.ENABLE + " is false"));
+            case ScheduleRequest.Deliver deliver
+            when deliver.dueMs() > nowMs && deliver.dueMs() - nowMs > maxDelayMs ->
+                Optional.of("it is due at " + Instant.ofEpochMilli(deliver.dueMs()) + ", and "
+                        + ScheduleTopics.MAX_DELAY + " of " + topic + " allows "
+                        + Words.duration(Duration.ofMillis(maxDelayMs)) + " from now");
+            case ScheduleRequest.Deliver _
+            when !hasKey && config.compaction().enabled() ->
+                Optional.of("it has no key, and " + topic + " is compacted");
+            case ScheduleRequest.Deliver _, ScheduleRequest.Cancel _ -> {
+                long delivered = (long) bytes + BatchHeader.SIZE + ORIGIN_BYTES;
+                yield delivered > config.maxMessageBytes()
+                        ? Optional.of("its delivery needs " + delivered + " bytes without compression, and"
+                                + " max.message.bytes of " + topic + " allows " + config.maxMessageBytes())
+                        : Optional.empty();
+            }
+        };
+    }
+}
