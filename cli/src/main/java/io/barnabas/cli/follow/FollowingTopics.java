@@ -38,6 +38,9 @@ final class FollowingTopics implements TopicDestination {
     private final Set<String> reported = new HashSet<>();
     private final Set<Change> refused = new HashSet<>();
 
+    /** The topics whose names seemed to be selected, until their settings showed whether they are schedule topics. */
+    private final Set<String> unselected = new HashSet<>();
+
     private record Change(String topic, Map<String, Optional<String>> values) {}
 
     /** @param replicas the replication factor of each copy; empty for the nodes' default */
@@ -88,7 +91,7 @@ final class FollowingTopics implements TopicDestination {
 
     private Set<String> selected(Collection<String> names) {
         try {
-            return names.stream().filter(selection::includes).collect(Collectors.toSet());
+            return names.stream().filter(name -> selection.includes(name) && !unselected.contains(name)).collect(Collectors.toSet());
         } catch (TopicSelection.TooComplexException e) {
             throw new CommandFailedException(e.getMessage() + "; write a simpler one", e);
         }
@@ -96,7 +99,7 @@ final class FollowingTopics implements TopicDestination {
 
     @Override
     public Map<String, TopicDescription> describe(Set<String> names) {
-        return here.cluster().get(here.admin().describeTopics(names).allTopicNames());
+        return here.cluster().get(here.admin().describeTopics(selected(names)).allTopicNames());
     }
 
     @Override
@@ -114,7 +117,11 @@ final class FollowingTopics implements TopicDestination {
                 throw notACopy(name);
             }
         });
+        missing.stream()
+                .filter(original -> !selection.includes(original.topic().name(), original.isSchedule()))
+                .forEach(original -> unselected.add(original.topic().name()));
         List<NewTopic> topics = missing.stream()
+                .filter(original -> !unselected.contains(original.topic().name()))
                 .map(original -> new NewTopic(
                                 original.topic().name(),
                                 Optional.of(original.topic().partitions().size()),

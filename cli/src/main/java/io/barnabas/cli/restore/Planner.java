@@ -1,5 +1,6 @@
 package io.barnabas.cli.restore;
 
+import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.restore.rules.InheritedSettings;
 import io.barnabas.net.backup.MetadataBackup;
@@ -60,7 +61,11 @@ final class Planner {
                 request.isWholeCluster() ? Optional.of(search.clusterBackup()) : Optional.empty();
         List<StoredTopic> stored = new ArrayList<>(cluster.isPresent() ? search.all(cluster.get()) : List.of());
         for (String wanted : request.topics()) {
-            stored.add(search.find(wanted));
+            StoredTopic topic = search.find(wanted);
+            stored.add(topic);
+            search.scheduleOf(topic)
+                    .filter(schedule -> !request.names().contains(schedule.entry().name()))
+                    .ifPresent(stored::add);
         }
         Optional<Map<String, String>> defaults = target.map(Target::nodeDefaults)
                 .map(inForce -> cluster.isEmpty() || stored.isEmpty()
@@ -73,6 +78,7 @@ final class Planner {
         noteInherited(topics);
         noteOldMetadata(topics, begunMs);
         notePurged(topics);
+        noteSchedules(topics);
         List<String> empty = topics.stream()
                 .filter(topic -> !topic.stored().isUploaded())
                 .map(Plan.Topic::name)
@@ -91,6 +97,17 @@ final class Planner {
                 topics,
                 RestoredPositions.choose(source, topics, untilMs, notes),
                 defaults.orElse(Map.of()));
+    }
+
+    private void noteSchedules(List<Plan.Topic> topics) {
+        List<String> schedules = topics.stream()
+                .filter(topic -> topic.stored().isUploaded() && ScheduleNames.isSchedule(topic.name(), topic.settings()))
+                .map(Plan.Topic::name)
+                .toList();
+        if (!schedules.isEmpty()) {
+            notes.add("the waiting records in " + Notes.named(schedules)
+                    + " are delivered after the restore, and at once if their time has passed");
+        }
     }
 
     private void noteInherited(List<Plan.Topic> topics) {
@@ -192,14 +209,18 @@ final class Planner {
     private Plan.Topic topic(
             StoredTopic stored, int partitions, List<PartitionBackup> records, Optional<Map<String, String>> defaults) {
         BackupEntry.Topic entry = stored.entry();
-        String name = request.newName().orElse(entry.name());
+        boolean isNamed = request.names().contains(entry.name());
+        // The only topic that a request with a new name has not named is the schedule topic.
+        String name = request.newName()
+                .map(target -> isNamed ? target : ScheduleNames.nameFor(target))
+                .orElse(entry.name());
         Map<String, String> settings = new TreeMap<>(entry.settings());
         if (!settings.getOrDefault(Copies.FOLLOWS, "").isEmpty()
                 && RestoreMark.parse(settings.get(Copies.FOLLOWS)).isEmpty()) {
             notes.add("topics that followed another cluster become ordinary, writable topics: a backup has no links");
         }
         settings.keySet().removeAll(LEFT_OUT);
-        if (!(request.isWholeCluster() && name.equals(Plan.SCHEMAS))) {
+        if (!(request.isWholeCluster() && name.equals(Plan.SCHEMAS)) && !ScheduleNames.isSchedule(name, settings)) {
             settings.putAll(request.configs());
         }
         Map<String, String> inherited = InheritedSettings.of(settings, stored.nodeSettings());

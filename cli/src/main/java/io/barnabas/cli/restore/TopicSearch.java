@@ -1,5 +1,6 @@
 package io.barnabas.cli.restore;
 
+import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.backup.MetadataBackup;
 import io.barnabas.net.backup.read.StoredCluster;
@@ -160,6 +161,18 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
                             .toList()));
         }
         return topic;
+    }
+
+    /** Returns the schedule topic that a topic had at the time of its backup; never that of another topic of the same name. */
+    Optional<StoredTopic> scheduleOf(StoredTopic target) {
+        String name = ScheduleNames.nameFor(target.entry().name());
+        Optional<StoredTopic> schedule = target.backup().stream()
+                .flatMap(backup -> backup.all(BackupEntry.Topic.class).stream())
+                .filter(topic -> topic.name().equals(name) && ScheduleNames.isSchedule(name, topic.settings()))
+                .findFirst()
+                .map(topic -> new StoredTopic(topic, target.backup(), target.hasEnded()));
+        schedule.ifPresent(this::noteUnfinished);
+        return schedule;
     }
 
     private void undescribed(String name) {

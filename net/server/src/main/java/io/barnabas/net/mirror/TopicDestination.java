@@ -1,5 +1,7 @@
 package io.barnabas.net.mirror;
 
+import java.util.stream.Collectors;
+import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.net.mirror.rules.CopySettings.Value;
 import io.barnabas.net.mirror.rules.Origin;
 import java.util.Collection;
@@ -18,7 +20,16 @@ public interface TopicDestination {
      *
      * @param settings empty when the source does not show them to this user
      */
-    record Original(TopicDescription topic, Origin origin, Optional<Map<String, Value>> settings) {}
+    record Original(TopicDescription topic, Origin origin, Optional<Map<String, Value>> settings) {
+
+        /** Whether it is known to hold the records that wait for another topic. */
+        public boolean isSchedule() {
+            return ScheduleNames.isSchedule(
+                    topic.name(),
+                    settings.orElse(Map.of()).entrySet().stream()
+                            .collect(Collectors.toMap(Map.Entry::getKey, setting -> setting.getValue().text())));
+        }
+    }
 
     /** Returns the names of the source's topics that are to be copied. */
     Set<String> select(Collection<TopicListing> source);

@@ -1,5 +1,6 @@
 package io.barnabas.net.link.control;
 
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import static java.util.Objects.requireNonNullElse;
 
 import io.barnabas.metadata.rules.LinkCommand;
@@ -137,7 +138,7 @@ public final class LinkControl {
         TopicSelection selection = SelectionCheck.selection(link.definition().topics());
         return link.mirrors().keySet().stream()
                 .flatMap(id -> image.topic(id).stream())
-                .filter(topic -> !topic.name().equals(TopicNames.SCHEMAS) && !selection.includes(topic.name()))
+                .filter(topic -> !topic.name().equals(TopicNames.SCHEMAS) && !selection.includes(topic.name(), ScheduleTopics.isSchedule(topic)))
                 .sorted(Comparator.comparing(TopicInfo::name))
                 .toList();
     }

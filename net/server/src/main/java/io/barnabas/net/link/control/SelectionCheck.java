@@ -1,5 +1,6 @@
 package io.barnabas.net.link.control;
 
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import static io.barnabas.metadata.rules.image.TopicNames.SCHEMAS;
 
 import io.barnabas.metadata.rules.image.Link;
@@ -70,7 +71,7 @@ final class SelectionCheck {
             warnings.add("the source shows no topic; check that the user of --source-config may describe the topics");
         }
         List<String> names = shown.stream()
-                .filter(topic -> topic.equals(SCHEMAS) || selection.includes(topic))
+                .filter(topic -> topic.equals(SCHEMAS) || selection.includes(topic, seemsSchedule(topic, shown)))
                 .toList();
         List<TopicDescription> topics = source
                 .describeTopics(names, new DescribeTopicsOptions().includeAuthorizedOperations(true))
@@ -91,6 +92,11 @@ final class SelectionCheck {
                 topics.stream().map(TopicDescription::name).toList(),
                 topics.stream().mapToInt(topic -> topic.partitions().size()).sum(),
                 warnings);
+    }
+
+    /** The link itself decides by the topic's settings. */
+    private static boolean seemsSchedule(String topic, Set<String> shown) {
+        return ScheduleTopics.targetName(topic).filter(shown::contains).isPresent();
     }
 
     /** The schemas cannot be left out by the selection, so a problem with them does not prevent the link. */

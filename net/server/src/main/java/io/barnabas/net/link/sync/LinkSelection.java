@@ -1,5 +1,6 @@
 package io.barnabas.net.link.sync;
 
+import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.mirror.rules.TopicSelection;
 import java.util.Collection;
@@ -41,6 +42,16 @@ final class LinkSelection {
 
     boolean excludes(String topic) {
         return verdict(topic) == Verdict.LEFT_OUT;
+    }
+
+    /** As {@link #excludes(String)}, for a topic of which it is known whether it is a schedule topic. */
+    boolean excludes(String topic, boolean isSchedule) {
+        try {
+            return excludes(topic)
+                    || (ScheduleNames.targetName(topic).isPresent() && !selection.includes(topic, isSchedule));
+        } catch (TopicSelection.TooComplexException e) {
+            return false;
+        }
     }
 
     private Verdict verdict(String topic) {

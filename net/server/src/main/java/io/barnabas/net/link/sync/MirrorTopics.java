@@ -132,12 +132,18 @@ final class MirrorTopics implements TopicDestination {
                 (name, proposal) -> Standby.refusal(proposal).ifPresent(refused -> refusals.put(name, refused)));
     }
 
-    /** Whether a topic holds the records that a reverse has saved, or is the source's own mirror of a topic of this cluster. */
+    /**
+     * Whether a topic is not selected after all, holds the records that a reverse has saved, or is the source's own mirror of a
+     * topic of this cluster.
+     */
     private boolean isLeftOut(Original original) {
         MetadataImage image = standby.image();
         Map<String, Value> settings = original.settings().orElse(Map.of());
         Value follows = settings.get(Link.FOLLOWS);
         String name = original.topic().name();
+        if (selection.excludes(name, original.isSchedule())) {
+            return true;
+        }
         if (follows != null
                 && DrainMark.refusal(name, follows.text()).isPresent()
                 && image.topic(name).isEmpty()) {

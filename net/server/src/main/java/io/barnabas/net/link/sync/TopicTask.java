@@ -1,5 +1,6 @@
 package io.barnabas.net.link.sync;
 
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.Refusal;
@@ -65,7 +66,7 @@ final class TopicTask {
 
     private void releaseUnselected() {
         List<UUID> ids = standby.mirrors().values().stream()
-                .filter(topic -> selection.excludes(topic.name()))
+                .filter(topic -> selection.excludes(topic.name(), ScheduleTopics.isSchedule(topic)))
                 .map(TopicInfo::id)
                 .toList();
         if (!ids.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.barnabas.net.mirror.rules;
 
+import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.net.text.Spelling;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -99,8 +100,24 @@ public final class TopicSelection {
         return options.keySet().stream().filter(topic -> !isExpression(topic)).toList();
     }
 
-    /** @throws TooComplexException when an expression backtracks too much on this name */
+    /**
+     * Returns whether a topic of this name may be selected: by itself, or as the schedule topic of a selected one.
+     *
+     * @throws TooComplexException when an expression backtracks too much on this name
+     */
     public boolean includes(String topic) {
+        return includes(topic, false) || includes(topic, true);
+    }
+
+    /** Returns whether a topic is selected. A schedule topic goes with its target, whatever an expression says of its own name. */
+    public boolean includes(String topic, boolean isSchedule) {
+        return isSchedule
+                ? options.containsKey(topic)
+                        || ScheduleNames.targetName(topic).filter(this::matches).isPresent()
+                : matches(topic);
+    }
+
+    private boolean matches(String topic) {
         if (onlyByName.contains(topic)) {
             return options.containsKey(topic);
         }

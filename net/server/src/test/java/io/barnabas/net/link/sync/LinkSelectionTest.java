@@ -31,6 +31,19 @@ class LinkSelectionTest {
         assertThat(selection.excludes(mirrored)).isFalse();
     }
 
+    @Test
+    void aScheduleTopicGoesWithItsTargetAndAnOrdinaryOneByItsOwnName() {
+        LinkSelection named = new LinkSelection(List.of("orders"));
+        LinkSelection allButOne = new LinkSelection(List.of("^(?!tmp)"));
+
+        assertThat(named.of(List.of("orders", "later.orders", "tmp", "later.tmp"), Set.of()))
+                .containsOnly("orders", "later.orders");
+        assertThat(named.excludes("later.orders", true)).isFalse();
+        assertThat(named.excludes("later.orders", false)).isTrue();
+        assertThat(allButOne.excludes("later.tmp", true)).isTrue();
+        assertThat(allButOne.excludes("later.tmp", false)).isFalse();
+    }
+
     private static Set<String> select(String... topics) {
         return new LinkSelection(List.of(topics)).of(SOURCE, Set.of());
     }
