@@ -131,7 +131,7 @@ final class CommandTable {
             REPORTS  | chaos standby
             REPORTS  | bench produce, bench consume, bench end-to-end, bench failover, bench move, bench partitions
             REPORTS  | bench transactions, bench streams, bench queue, bench mixed, bench limit, bench compare
-            REPORTS  | bench commits, bench rebalance, bench coordinator, bench link
+            REPORTS  | bench commits, bench rebalance, bench coordinator, bench link, bench delayed
 
             OTHER    | demo, start, bundle, manual, completion, produce, topic produce, topic create, topic add-partitions
             OTHER    | schema register, schema import, user add, user passwd, acl add, quota set, quota unset

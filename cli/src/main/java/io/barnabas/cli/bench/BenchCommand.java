@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
             BenchLimitCommand.class,
             BenchCompareCommand.class,
             BenchLinkCommand.class,
+            BenchDelayedCommand.class,
             BenchCommitsCommand.class,
             BenchRebalanceCommand.class,
             BenchCoordinatorCommand.class

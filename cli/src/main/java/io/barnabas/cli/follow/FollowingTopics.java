@@ -91,7 +91,9 @@ final class FollowingTopics implements TopicDestination {
 
     private Set<String> selected(Collection<String> names) {
         try {
-            return names.stream().filter(name -> selection.includes(name) && !unselected.contains(name)).collect(Collectors.toSet());
+            return names.stream()
+                    .filter(name -> selection.includes(name) && !unselected.contains(name))
+                    .collect(Collectors.toSet());
         } catch (TopicSelection.TooComplexException e) {
             throw new CommandFailedException(e.getMessage() + "; write a simpler one", e);
         }

@@ -1,6 +1,5 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.restore.rules.InheritedSettings;
 import io.barnabas.net.backup.MetadataBackup;
@@ -10,6 +9,7 @@ import io.barnabas.net.backup.read.StoredTopic;
 import io.barnabas.net.backup.rules.BackupEntry;
 import io.barnabas.net.backup.rules.RestoreMark;
 import io.barnabas.net.config.DynamicKeys;
+import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.storage.StorageUrl;
 import java.io.IOException;
@@ -64,7 +64,8 @@ final class Planner {
             StoredTopic topic = search.find(wanted);
             stored.add(topic);
             search.scheduleOf(topic)
-                    .filter(schedule -> !request.names().contains(schedule.entry().name()))
+                    .filter(schedule ->
+                            !request.names().contains(schedule.entry().name()))
                     .ifPresent(stored::add);
         }
         Optional<Map<String, String>> defaults = target.map(Target::nodeDefaults)
@@ -101,7 +102,8 @@ final class Planner {
 
     private void noteSchedules(List<Plan.Topic> topics) {
         List<String> schedules = topics.stream()
-                .filter(topic -> topic.stored().isUploaded() && ScheduleNames.isSchedule(topic.name(), topic.settings()))
+                .filter(topic ->
+                        topic.stored().isUploaded() && ScheduleNames.isSchedule(topic.name(), topic.settings()))
                 .map(Plan.Topic::name)
                 .toList();
         if (!schedules.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.backup.MetadataBackup;
 import io.barnabas.net.backup.read.StoredCluster;
@@ -8,6 +7,7 @@ import io.barnabas.net.backup.read.StoredTopic;
 import io.barnabas.net.backup.rules.BackupEntry;
 import io.barnabas.net.backup.rules.BackupName;
 import io.barnabas.net.backup.rules.RestoreMark;
+import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.net.storage.StorageLayout;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -63,6 +63,10 @@ final class ComparedCluster implements FailoverBench.NodeFaults, RestartBench.Al
                 processes.values().stream().map(node -> node.handle().pid()).toList(), directory);
     }
 
+    synchronized long pid(int node) {
+        return Objects.requireNonNull(processes.get(node)).handle().pid();
+    }
+
     /** Starts all nodes and waits until each knows all others and a topic with a replica on each has a leader. */
     void start() {
         List<NodeProcess> all =

@@ -10,11 +10,9 @@ import io.barnabas.cli.bench.rules.Figure;
 import io.barnabas.cli.bench.rules.Measurement;
 import io.barnabas.cli.bench.rules.NodeUsage;
 import io.barnabas.cli.bench.rules.WarmUp;
-import io.barnabas.cli.local.FreePorts;
 import io.barnabas.cli.report.Numbers;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.cli.shared.FileTree;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.net.compare.RecordReader;
 import io.barnabas.net.compare.rules.RecordTally;
@@ -26,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -49,7 +46,7 @@ public final class LinkRun {
     private final List<Copier> copiers;
     private final Settings settings;
     private final PrintWriter progress;
-    private final List<Runnable> kills = new CopyOnWriteArrayList<>();
+    private final OwnClusters clusters;
 
     /** The topic that is copied. */
     public record Load(long records, int recordSize, int partitions, String compression) {}
@@ -76,31 +73,16 @@ public final class LinkRun {
         this.copiers = copiers;
         this.settings = settings;
         this.progress = progress;
+        this.clusters = new OwnClusters(settings.directory());
     }
 
     public Comparison run() {
-        Thread atExit = new Thread(this::killAll, "bench-cleanup");
-        Runtime.getRuntime().addShutdownHook(atExit);
-        try {
-            Comparison comparison = compare();
-            killAll();
-            FileTree.delete(settings.directory());
-            return comparison;
-        } catch (CommandFailedException e) {
-            throw new CommandFailedException(e.getMessage() + "; data and logs are in " + settings.directory(), e);
-        } finally {
-            killAll();
-            Runtime.getRuntime().removeShutdownHook(atExit);
-        }
-    }
-
-    private void killAll() {
-        kills.forEach(Runnable::run);
+        return clusters.during(this::compare);
     }
 
     private Comparison compare() {
-        ComparedCluster source = start("source", 1, settings.port());
-        ComparedCluster standby = start("standby", settings.standbyNodes(), settings.port() + PORT_DISTANCE);
+        ComparedCluster source = clusters.start("source", 1, settings.port());
+        ComparedCluster standby = clusters.start("standby", settings.standbyNodes(), settings.port() + PORT_DISTANCE);
         String topic = fill(source);
         Map<Integer, String> original = checksums(source.client(), topic);
         List<String> names = copiers.stream().map(Copier::name).toList();
@@ -110,7 +92,7 @@ public final class LinkRun {
             PageCache.writeOut();
             Copier.Copying copying =
                     copier.start(source.client(), standby.client(), topic, "run" + runs.size(), settings.directory());
-            kills.add(() -> copying.processes().forEach(ProcessHandle::destroyForcibly));
+            clusters.alsoKill(() -> copying.processes().forEach(ProcessHandle::destroyForcibly));
             Measurement measurement = measure(source, standby, copying);
             copying.stop().run();
             Map<Integer, String> copied = checksums(standby.client(), copying.topic());
@@ -125,18 +107,6 @@ public final class LinkRun {
             progress.flush();
         }
         return new Comparison(names.get(0), names.get(1), settings.shown(), runs, List.of());
-    }
-
-    private ComparedCluster start(String name, int nodes, int port) {
-        int first = FreePorts.run(port, nodes)
-                .orElseThrow(() -> new CommandFailedException("found no free ports above " + port));
-        List<Integer> ports = IntStream.range(first, first + nodes).boxed().toList();
-        Path directory = settings.directory().resolve(name);
-        ComparedCluster cluster = new ComparedCluster(
-                new BarnabasSystem(Map.of(), false).layOut(directory, ports), nodes, ports, directory);
-        kills.add(cluster::close);
-        cluster.start();
-        return cluster;
     }
 
     private String fill(ComparedCluster source) {

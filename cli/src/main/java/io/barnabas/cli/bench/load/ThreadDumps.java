@@ -1,33 +1,50 @@
 package io.barnabas.cli.bench.load;
 
 import io.barnabas.cli.bench.rules.Allocations;
+import io.barnabas.cli.shared.CommandFailedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Reads from outside how much JVMs have allocated, with the {@code jcmd} of this JVM. */
+/** Reads from outside how much JVMs have allocated and retain, with the {@code jcmd} of this JVM. */
 final class ThreadDumps {
+
+    private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
     private ThreadDumps() {}
 
     /** Returns nothing if this Java runtime has no {@code jcmd}, or one of the JVMs does not answer it. */
     static Optional<Allocations> allocations(List<Long> pids) {
-        List<String> dumps = Parallel.run(
-                pids.stream().<Callable<String>>map(pid -> () -> dump(pid)).toList());
+        List<String> dumps = Parallel.run(pids.stream()
+                .<Callable<String>>map(pid -> () -> jcmd(pid, "Thread.print -e"))
+                .toList());
         return dumps.contains("")
                 ? Optional.empty()
                 : Optional.of(Allocations.parse(String.join("\n", dumps)))
                         .filter(all -> !all.bytesByThread().isEmpty());
     }
 
-    private static String dump(long pid) throws InterruptedException {
+    /** Has a JVM collect its garbage, and returns the size of the objects that remain. */
+    static long liveHeapBytes(long pid) {
+        String histogram = Parallel.run(List.<Callable<String>>of(() -> jcmd(pid, "GC.class_histogram")))
+                .getFirst();
+        Matcher total = HISTOGRAM_TOTAL.matcher(histogram);
+        if (!total.find()) {
+            throw new CommandFailedException(
+                    "cannot measure the heap of process " + pid + "; this needs a JDK with jcmd");
+        }
+        return Long.parseLong(total.group(1));
+    }
+
+    private static String jcmd(long pid, String command) throws InterruptedException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         try {
-            Process process = new ProcessBuilder(
-                            jcmd, "-J-XX:TieredStopAtLevel=1", Long.toString(pid), "Thread.print", "-e")
+            Process process = new ProcessBuilder(jcmd, "-J-XX:TieredStopAtLevel=1", Long.toString(pid), command)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             String dump = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -1,6 +1,5 @@
 package io.barnabas.net.mirror;
 
-import java.util.stream.Collectors;
 import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.net.mirror.rules.CopySettings.Value;
 import io.barnabas.net.mirror.rules.Origin;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
 
@@ -27,7 +27,9 @@ public interface TopicDestination {
             return ScheduleNames.isSchedule(
                     topic.name(),
                     settings.orElse(Map.of()).entrySet().stream()
-                            .collect(Collectors.toMap(Map.Entry::getKey, setting -> setting.getValue().text())));
+                            .collect(Collectors.toMap(
+                                    Map.Entry::getKey,
+                                    setting -> setting.getValue().text())));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.barnabas.net.link.control;
 
-import io.barnabas.metadata.rules.image.ScheduleTopics;
 import static java.util.Objects.requireNonNullElse;
 
 import io.barnabas.metadata.rules.LinkCommand;
@@ -11,6 +10,7 @@ import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.kafka.Broker;
@@ -138,7 +138,8 @@ public final class LinkControl {
         TopicSelection selection = SelectionCheck.selection(link.definition().topics());
         return link.mirrors().keySet().stream()
                 .flatMap(id -> image.topic(id).stream())
-                .filter(topic -> !topic.name().equals(TopicNames.SCHEMAS) && !selection.includes(topic.name(), ScheduleTopics.isSchedule(topic)))
+                .filter(topic -> !topic.name().equals(TopicNames.SCHEMAS)
+                        && !selection.includes(topic.name(), ScheduleTopics.isSchedule(topic)))
                 .sorted(Comparator.comparing(TopicInfo::name))
                 .toList();
     }

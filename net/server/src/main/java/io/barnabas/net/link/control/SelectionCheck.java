@@ -1,10 +1,10 @@
 package io.barnabas.net.link.control;
 
-import io.barnabas.metadata.rules.image.ScheduleTopics;
 import static io.barnabas.metadata.rules.image.TopicNames.SCHEMAS;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.link.message.LinkException;
 import io.barnabas.net.mirror.rules.Origin;

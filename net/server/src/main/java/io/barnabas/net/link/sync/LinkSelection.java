@@ -1,7 +1,7 @@
 package io.barnabas.net.link.sync;
 
-import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.metadata.rules.image.TopicNames;
+import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.net.mirror.rules.TopicSelection;
 import java.util.Collection;
 import java.util.HashMap;
