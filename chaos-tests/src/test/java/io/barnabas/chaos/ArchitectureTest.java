@@ -30,7 +30,7 @@ class ArchitectureTest {
             assembly    | node            | node.data node.settings node.rules api http metrics health backup schema
                         |                 | share transaction kafka storage config client telemetry security.access
                         |                 | security.login security.quota proto raft tls (root) node.recovery balance offsets
-                        |                 | link.report link
+                        |                 | link.report link delay
                         | node.container  | node.data node.settings text
                         | node.recovery   | node.data node.settings health kafka config client security.access raft (root) topic
                         | node.data       | node.settings config raft (root)
@@ -46,6 +46,7 @@ class ArchitectureTest {
                         | balance         | kafka config client text (root)
                         | health          | backup kafka config client security.access text link.status link.report
                         | backup          | kafka storage config client security.access (root)
+                        | delay           | topic kafka config client delay.header (root)
                         | delay.intake    | schema kafka config delay.header text
                         | schema          | topic kafka mirror config security.access (root) schema.cache schema.rules
                         |                 | schema.format

@@ -4,11 +4,13 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.group.GroupCoordinator;
+import io.barnabas.net.client.ScheduleCondition;
 import io.barnabas.net.client.StorageCondition;
 import io.barnabas.net.config.NodeSettings;
 import io.barnabas.net.link.report.LinkReporters;
 import io.barnabas.net.offsets.OffsetsView;
 import io.barnabas.net.telemetry.ClientReports;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -71,6 +73,11 @@ public interface Broker {
     /** The services of this node that report on links; none for a broker that runs no links. */
     default LinkReporters linkReporters() {
         return new LinkReporters();
+    }
+
+    /** The conditions of the schedule topics that this node leads, by name. Their schedulers keep the map current. */
+    default Map<String, ScheduleCondition> schedules() {
+        return new HashMap<>();
     }
 
     /** The node settings that handlers need. */

@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -146,6 +147,7 @@ final class ClientParts {
                 new TopicTraffic(),
                 new ClientReports(),
                 new LinkReporters(),
+                new ConcurrentHashMap<>(),
                 host,
                 new StorageConditions(quorum, context.storage(), host),
                 cluster::isCutOff,

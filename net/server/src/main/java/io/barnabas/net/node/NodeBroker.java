@@ -7,6 +7,7 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.net.client.ScheduleCondition;
 import io.barnabas.net.client.StorageCondition;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.BrokerSettings;
@@ -32,6 +33,7 @@ record NodeBroker(
         TopicTraffic traffic,
         ClientReports reports,
         LinkReporters linkReporters,
+        Map<String, ScheduleCondition> schedules,
         PartitionHost partitions,
         StorageConditions storageConditions,
         BooleanSupplier cutOff,

@@ -11,6 +11,7 @@ import io.barnabas.net.backup.MetadataBackups;
 import io.barnabas.net.balance.Balancer;
 import io.barnabas.net.config.LostTopic;
 import io.barnabas.net.config.NodeKeys;
+import io.barnabas.net.delay.Schedulers;
 import io.barnabas.net.http.Router;
 import io.barnabas.net.kafka.KafkaListener;
 import io.barnabas.net.kafka.PeerRequests;
@@ -127,6 +128,8 @@ final class NodeStartup {
         Balancer balancer = new Balancer(broker);
         stopSteps.add("the balancer", balancer::close);
         LinkService linkService = new LinkService(broker);
+        Schedulers schedulers =
+                new Schedulers(broker, unpacking, config.metadataDir().resolve("schedules"));
         List<KafkaListener> listeners = clients.listeners(
                 links,
                 broker,
@@ -178,6 +181,8 @@ final class NodeStartup {
         balancer.start();
         stopSteps.add("the links", linkService::close);
         linkService.start();
+        stopSteps.add("the schedulers", schedulers::close);
+        schedulers.start();
         stopSteps.add("the backups", MetadataBackups.start(broker, context.storage())::close);
         site.open(pages);
         if (config.http().registry().isPresent()) {

@@ -30,7 +30,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Reads a partition from its leader, as a consumer would. */
-record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration timeout) implements PartitionReader {
+record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration timeout, IsolationLevel isolation)
+        implements PartitionReader {
 
     /** The last version of Fetch in which topics have names. */
     private static final short FETCH_VERSION = 12;
@@ -42,11 +43,20 @@ record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration time
     private static final int CLIENT = -1;
     private static final int DOWNLOAD_WAIT_MS = 250;
 
+    LeaderReader(Broker broker, TopicInfo topic, int partition, Duration timeout) {
+        this(broker, topic, partition, timeout, IsolationLevel.READ_COMMITTED);
+    }
+
     @Override
     public Bounds bounds() throws IOException {
         // ListOffsets would wait for the manifest, without which the local records can still be read.
         Optional<RemoteCondition> remote = remote();
         return new Bounds(remote.isPresent() ? remote.get().startOffset() : offset(EARLIEST), offset(LATEST));
+    }
+
+    @Override
+    public long end() throws IOException {
+        return offset(LATEST);
     }
 
     @Override
@@ -124,7 +134,7 @@ record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration time
                         .setMaxWaitMs(waitMs)
                         .setMinBytes(1)
                         .setMaxBytes(bytes)
-                        .setIsolationLevel(IsolationLevel.READ_COMMITTED.id())
+                        .setIsolationLevel(isolation.id())
                         .setTopics(List.of(new FetchTopic()
                                 .setTopic(topic.name())
                                 .setPartitions(List.of(new FetchPartition()

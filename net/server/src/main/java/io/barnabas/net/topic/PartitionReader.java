@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import org.apache.kafka.common.IsolationLevel;
 
 /** Reads the committed batches of one partition. */
 public sealed interface PartitionReader permits ReplicaReader, LeaderReader {
@@ -24,7 +25,12 @@ public sealed interface PartitionReader permits ReplicaReader, LeaderReader {
 
     /** Returns a reader of the leader's replica, which has all committed records. */
     static PartitionReader atLeader(Broker broker, TopicInfo topic, int partition) {
-        return new LeaderReader(broker, topic, partition, Duration.ofSeconds(10));
+        return atLeader(broker, topic, partition, IsolationLevel.READ_COMMITTED);
+    }
+
+    /** Returns a reader of the leader's replica, which reads past open transactions if the isolation level does. */
+    static PartitionReader atLeader(Broker broker, TopicInfo topic, int partition, IsolationLevel isolation) {
+        return new LeaderReader(broker, topic, partition, Duration.ofSeconds(10), isolation);
     }
 
     /** Returns a reader of a replica on this node, which fails instead of waiting for a download. */
@@ -36,6 +42,11 @@ public sealed interface PartitionReader permits ReplicaReader, LeaderReader {
 
     /** Returns the offsets that can be read. */
     Bounds bounds() throws IOException;
+
+    /** Returns the high watermark. */
+    default long end() throws IOException {
+        return bounds().end();
+    }
 
     /** Returns the offset of the first record with this timestamp or a later one, or the end. */
     long offsetAt(long timeMs) throws IOException;

@@ -1,0 +1,156 @@
+package io.barnabas.net.delay;
+
+import io.barnabas.net.Causes;
+import io.barnabas.net.delay.rules.SortedStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.CompressionType;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+import org.rocksdb.WriteBufferManager;
+import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A temporary RocksDB database. It has no write-ahead log, begins empty, and is deleted when it is closed. */
+final class RocksStore implements SortedStore, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RocksStore.class);
+    private static final long CACHE_BYTES = 96L << 20;
+    private static final long ALL_BUFFERS_BYTES = 64L << 20;
+    private static final long BUFFER_BYTES = 16L << 20;
+    private static final int MAX_OPEN_FILES = 32;
+
+    /** The memory, outside the heap, that all stores of a node share. It must be closed after them. */
+    static final class Memory implements AutoCloseable {
+
+        static {
+            RocksDB.loadLibrary();
+        }
+
+        private final LRUCache cache = new LRUCache(CACHE_BYTES);
+        private final WriteBufferManager buffers = new WriteBufferManager(ALL_BUFFERS_BYTES, cache);
+
+        @Override
+        public void close() {
+            buffers.close();
+            cache.close();
+        }
+    }
+
+    private final Path directory;
+    private final Options options;
+    private final WriteOptions writes;
+    private final RocksDB db;
+
+    RocksStore(Path directory, Memory memory) throws IOException {
+        Utils.delete(directory.toFile());
+        Files.createDirectories(directory);
+        this.directory = directory;
+        this.options = new Options()
+                .setCreateIfMissing(true)
+                .setWriteBufferManager(memory.buffers)
+                .setWriteBufferSize(BUFFER_BYTES)
+                .setMaxWriteBufferNumber(3)
+                .setMaxOpenFiles(MAX_OPEN_FILES)
+                .setCompressionType(CompressionType.LZ4_COMPRESSION)
+                .setAvoidFlushDuringShutdown(true)
+                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+                .setStatsDumpPeriodSec(0)
+                .setStatsPersistPeriodSec(0)
+                .setTableFormatConfig(
+                        new BlockBasedTableConfig().setBlockCache(memory.cache).setCacheIndexAndFilterBlocks(true));
+        try {
+            this.db = RocksDB.open(options, directory.toString());
+        } catch (RocksDBException e) {
+            options.close();
+            throw failure(e).getCause();
+        }
+        this.writes = new WriteOptions().setDisableWAL(true);
+    }
+
+    @Override
+    public byte @Nullable [] get(byte[] key) {
+        try {
+            return db.get(key);
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public void put(byte[] key, byte[] value) {
+        try {
+            db.put(writes, key, value);
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public void delete(byte[] key) {
+        try {
+            db.delete(writes, key);
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public void deleteRange(byte[] from, byte[] to) {
+        try {
+            db.deleteRange(writes, from, to);
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public List<byte[]> keys(byte[] from, byte[] to, int limit) {
+        List<byte[]> keys = new ArrayList<>();
+        try (Slice bound = new Slice(to);
+                ReadOptions reads = new ReadOptions().setIterateUpperBound(bound);
+                RocksIterator cursor = db.newIterator(reads)) {
+            for (cursor.seek(from); cursor.isValid() && keys.size() < limit; ) {
+                keys.add(cursor.key());
+                if (keys.size() < limit) {
+                    cursor.next();
+                }
+            }
+            cursor.status();
+            return keys;
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+    }
+
+    private UncheckedIOException failure(RocksDBException e) {
+        return new UncheckedIOException(
+                new IOException("the index in " + directory + " has failed: " + e.getMessage(), e));
+    }
+
+    @Override
+    public void close() {
+        db.close();
+        writes.close();
+        options.close();
+        try {
+            Utils.delete(directory.toFile());
+        } catch (IOException e) {
+            LOG.warn("{} cannot be deleted: {}", directory, Causes.message(e));
+        }
+    }
+}

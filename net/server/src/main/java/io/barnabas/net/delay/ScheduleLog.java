@@ -1,0 +1,112 @@
+package io.barnabas.net.delay;
+
+import io.barnabas.log.AppendOutcome;
+import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.ProducerContext;
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.net.client.CopiedBatches;
+import io.barnabas.net.delay.rules.Note;
+import io.barnabas.net.delay.rules.Schedule;
+import io.barnabas.net.topic.PartitionReader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+
+/** The log of a schedule topic, for its leader: applies the committed records to a {@link Schedule}, and appends notes. */
+final class ScheduleLog {
+
+    private static final int CHUNK_BYTES = 128 << 10;
+
+    private final Term term;
+    private final PartitionReplica replica;
+    private final DecompressionBudget budget;
+    private final Schedule schedule;
+    private long position;
+
+    ScheduleLog(Term term, DecompressionBudget budget, Schedule schedule) {
+        this.term = term;
+        this.replica = term.replica();
+        this.budget = budget;
+        this.schedule = schedule;
+        this.position = replica.offsets().logStartOffset();
+    }
+
+    /** The offset below which the log is applied. */
+    long position() {
+        return position;
+    }
+
+    /** Whether an open transaction hides the next records. */
+    boolean isBehindTransaction() {
+        PartitionReplica.Offsets offsets = replica.offsets();
+        return position >= offsets.lastStableOffset() && position < offsets.highWatermark();
+    }
+
+    /**
+     * Applies the next batches; returns false when there were none.
+     *
+     * @throws IOException when they cannot be read now; the call can be repeated
+     */
+    boolean applyNext() throws IOException {
+        if (position >= replica.offsets().lastStableOffset()) {
+            return false;
+        }
+        PartitionReader.Batches read = PartitionReader.of(replica).read(position, CHUNK_BYTES);
+        if (read.from() > position) {
+            throw new IllegalStateException("the log was trimmed while it was read");
+        }
+        // A copy has the same batches as are wanted here: those that are committed, and no transaction markers.
+        CopiedBatches committed = CopiedBatches.of(
+                read.bytes(),
+                read.aborted().stream()
+                        .map(aborted -> new AbortedTransaction()
+                                .setProducerId(aborted.producerId())
+                                .setFirstOffset(aborted.firstOffset()))
+                        .toList(),
+                position,
+                Integer.MAX_VALUE);
+        ByteBuffer batches = committed.batches();
+        schedule.skip(Math.max(0, read.bytes().remaining() - batches.remaining()));
+        while (batches.hasRemaining()) {
+            BatchHeader header = BatchHeader.parse(batches, batches.position());
+            schedule.skip(BatchHeader.SIZE);
+            LogEntries.read(budget, batches, header, entry -> {
+                schedule.apply(entry);
+                position = entry.offset() + 1;
+            });
+            batches.position(batches.position() + header.sizeInBytes());
+        }
+        position = committed.endOffset();
+        return read.bytes().hasRemaining();
+    }
+
+    /** Appends notes as one batch, in this term or not at all. */
+    CompletableFuture<AppendOutcome> append(List<Note> notes) {
+        Header[] headers = {new RecordHeader(Note.HEADER, null)};
+        long nowMs = System.currentTimeMillis();
+        SimpleRecord[] records = notes.stream()
+                .map(note -> new SimpleRecord(nowMs, null, note.encode(), headers))
+                .toArray(SimpleRecord[]::new);
+        return replica.append(
+                MemoryRecords.withRecords(Compression.NONE, records).buffer(),
+                PartitionReplica.Acks.MAJORITY,
+                ProducerContext.inEpoch(term.epoch()),
+                () -> {});
+    }
+
+    /** Whether the remote storage has the log below an offset, or is not meant to. */
+    CompletableFuture<Boolean> isBackedUp(long offset, boolean uploads) {
+        return uploads
+                ? replica.offsetFor(new PartitionReplica.OffsetQuery.LatestTiered())
+                        .handle((last, error) -> error == null && last.offset() + 1 >= offset)
+                : CompletableFuture.completedFuture(true);
+    }
+}

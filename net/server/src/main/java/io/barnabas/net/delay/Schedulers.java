@@ -1,0 +1,170 @@
+package io.barnabas.net.delay;
+
+import io.barnabas.log.DecompressionBudget;
+import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.ProducerIds;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.Causes;
+import io.barnabas.net.delay.rules.Listing;
+import io.barnabas.net.delay.rules.Place;
+import io.barnabas.net.delay.rules.SteadyClock;
+import io.barnabas.net.kafka.Broker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a {@link Scheduler} for each schedule topic that this node leads. Without schedule topics it has no thread and no files. */
+public final class Schedulers implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Schedulers.class);
+
+    /** The longest time until a change of leadership is noticed that the metadata do not show yet. */
+    private static final long POLL_MS = 200;
+
+    private final Broker broker;
+    private final DecompressionBudget budget;
+    private final Path directory;
+    private final ProducerIds producerIds;
+    private final Map<UUID, Scheduler> running = new ConcurrentHashMap<>();
+    private final Semaphore wake = new Semaphore(0);
+    private MetadataQuorum.@Nullable Subscription subscription;
+    private @Nullable Thread supervisor;
+    private volatile boolean isClosed;
+
+    /** @param directory holds the indexes, and nothing that is needed after a restart */
+    public Schedulers(Broker broker, DecompressionBudget budget, Path directory) {
+        this.broker = broker;
+        this.budget = budget;
+        this.directory = directory;
+        this.producerIds = new ProducerIds(broker.quorum(), broker.nodeId());
+    }
+
+    /** Begins to watch for schedule topics; called when the node serves. */
+    public void start() {
+        try {
+            Utils.delete(directory.toFile());
+        } catch (IOException e) {
+            LOG.warn("the old indexes in {} cannot be deleted: {}", directory, Causes.message(e));
+        }
+        MetadataQuorum.Subscription begun = broker.quorum().subscribe(this::changed);
+        synchronized (this) {
+            subscription = begun;
+        }
+    }
+
+    /**
+     * Returns a page of the records that wait in a schedule topic. Fails with an IOException when this node does not lead it, or
+     * is still loading it.
+     *
+     * @param key null for the records of all keys
+     */
+    public CompletableFuture<Listing> list(UUID scheduleTopicId, byte @Nullable [] key, Place after, int limit) {
+        Scheduler scheduler = running.get(scheduleTopicId);
+        return scheduler == null
+                ? CompletableFuture.failedFuture(
+                        new IOException("node " + broker.nodeId() + " does not deliver the records of this topic now"))
+                : scheduler.ask(schedule -> schedule.list(key, after, limit));
+    }
+
+    private static Stream<TopicInfo> scheduleTopics(MetadataImage image) {
+        return Stream.iterate(
+                        image.topics().ceilingEntry(ScheduleTopics.PREFIX),
+                        entry -> entry != null && entry.getKey().startsWith(ScheduleTopics.PREFIX),
+                        entry -> image.topics().higherEntry(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .filter(ScheduleTopics::isSchedule);
+    }
+
+    private synchronized void changed(MetadataImage image) {
+        if (supervisor != null) {
+            wake.release();
+        } else if (!isClosed && scheduleTopics(image).findAny().isPresent()) {
+            supervisor = Thread.ofVirtual().name("schedulers").start(this::supervise);
+        }
+    }
+
+    private void supervise() {
+        SteadyClock clock = new SteadyClock();
+        LongSupplier nowMs = () -> {
+            synchronized (clock) {
+                return clock.nowMs(System.currentTimeMillis(), Scheduler.elapsedMs());
+            }
+        };
+        try (RocksStore.Memory memory = new RocksStore.Memory()) {
+            Scheduler.Shared shared = new Scheduler.Shared(broker, budget, producerIds, nowMs, directory, memory);
+            while (goesOn()) {
+                // A follower reads the clock too, so that it knows of a jump when it takes over.
+                long _ = nowMs.getAsLong();
+                scheduleTopics(broker.quorum().image())
+                        .filter(topic -> !isClosed && !running.containsKey(topic.id()))
+                        .flatMap(topic -> Term.of(broker, topic.id()).stream())
+                        .forEach(term -> {
+                            Scheduler scheduler = new Scheduler(shared, term);
+                            scheduler.start();
+                            running.put(term.scheduleId(), scheduler);
+                        });
+                awaitChange();
+            }
+        }
+    }
+
+    private void awaitChange() {
+        try {
+            if (wake.tryAcquire(isClosed ? 1 : POLL_MS, TimeUnit.MILLISECONDS)) {
+                wake.drainPermits();
+            }
+        } catch (InterruptedException e) {
+            // The shared memory must outlive the schedulers, so the supervisor ends only after them.
+            isClosed = true;
+        }
+    }
+
+    private boolean goesOn() {
+        running.values().stream()
+                .filter(scheduler -> isClosed || !scheduler.isActive())
+                .forEach(Scheduler::stop);
+        running.values().removeIf(scheduler -> !scheduler.thread().isAlive());
+        synchronized (this) {
+            if (running.isEmpty()
+                    && (isClosed
+                            || scheduleTopics(broker.quorum().image()).findAny().isEmpty())) {
+                supervisor = null;
+            }
+            return supervisor != null;
+        }
+    }
+
+    @Override
+    public void close() {
+        Thread last;
+        synchronized (this) {
+            isClosed = true;
+            last = supervisor;
+            if (subscription != null) {
+                subscription.close();
+            }
+        }
+        wake.release();
+        try {
+            if (last != null && !last.join(Duration.ofSeconds(5))) {
+                LOG.warn("a scheduler still waits for another node");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

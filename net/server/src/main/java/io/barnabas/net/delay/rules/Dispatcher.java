@@ -1,0 +1,210 @@
+package io.barnabas.net.delay.rules;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Decides what one leader of a schedule topic does, once its {@link Schedule} has all notes of earlier leaders. Each target
+ * partition goes through these steps on its own:
+ *
+ * <pre>
+ *   a record is due -> prepare: ask for the end offset -> Intent appended and read back -> Delivery -> Outcome appended
+ * </pre>
+ *
+ * <p>Notes are appended one batch at a time. {@code nowMs} is the time of day, {@code elapsedMs} that of a monotonic clock.
+ */
+public final class Dispatcher {
+
+    private static final int MAX_INTENT_RECORDS = 500;
+    private static final int MAX_BATCH_BYTES = 256 << 10;
+
+    /** The bytes of all open intents, which are in memory while they are delivered. Each may have one record at least. */
+    private static final int MAX_OPEN_BYTES = 4 << 20;
+
+    private final Schedule schedule;
+    private final WaitingRecords waiting;
+    private final Trimmer trimmer;
+    private final Set<Integer> preparing = new HashSet<>();
+    private final Map<Integer, Proposal> proposed = new HashMap<>();
+    private final Map<Integer, Note.Writer> lastProposed = new HashMap<>();
+    private final Map<Integer, Note.Writer> started = new HashMap<>();
+    private final Deque<Note> outbox = new ArrayDeque<>();
+    private List<Note> appending = List.of();
+    private boolean wasTrimmersTurn;
+    private long trimmersEndOffset;
+    private long position;
+    private long producerId = -1;
+
+    /** An intent that has not been read back yet. */
+    private static final class Proposal {
+        private final Set<Long> ids;
+        private long endOffset = Long.MAX_VALUE;
+
+        Proposal(List<Long> ids) {
+            this.ids = Set.copyOf(ids);
+        }
+    }
+
+    public Dispatcher(Schedule schedule, Trimmer.Limits limits) {
+        this.schedule = schedule;
+        this.waiting = schedule.waiting();
+        this.trimmer = new Trimmer(schedule, limits);
+    }
+
+    public Trimmer trimmer() {
+        return trimmer;
+    }
+
+    /** Whether no intent can be made before {@link #useProducerId}: at first, and when the epochs of the last id are used up. */
+    public boolean needsProducerId() {
+        return producerId < 0;
+    }
+
+    public void useProducerId(long id) {
+        producerId = id;
+    }
+
+    /** Notes that the schedule has applied the log below an offset. */
+    public void appliedTo(long offset) {
+        position = offset;
+        proposed.values().removeIf(proposal -> proposal.endOffset <= offset);
+    }
+
+    /** Returns the partitions for which records have become due. Each needs a call of {@link #prepared}. */
+    public List<Integer> prepare(long nowMs) {
+        List<Integer> due = idlePartitions()
+                .filter(partition -> !waiting.due(partition, nowMs, 1).isEmpty())
+                .boxed()
+                .toList();
+        preparing.addAll(due);
+        return due;
+    }
+
+    /** Returns the time before which {@link #prepare} has nothing, unless something else happens. */
+    public long nextDueMs() {
+        return idlePartitions().mapToLong(waiting::notDueBeforeMs).min().orElse(Long.MAX_VALUE);
+    }
+
+    private IntStream idlePartitions() {
+        return IntStream.range(0, needsProducerId() ? 0 : waiting.partitions())
+                .filter(partition -> !preparing.contains(partition)
+                        && !proposed.containsKey(partition)
+                        && !schedule.openIntents().containsKey(partition));
+    }
+
+    /** Takes the end offset of a target partition, and proposes an intent for its records that are due. */
+    public void prepared(int partition, long endOffset, long nowMs) {
+        preparing.remove(partition);
+        propose(partition, endOffset, nowMs);
+    }
+
+    private void propose(int partition, long fromOffset, long nowMs) {
+        if (needsProducerId() || partition >= waiting.partitions() || proposed.containsKey(partition)) {
+            return;
+        }
+        List<Long> ids = new ArrayList<>();
+        long room = Math.min(MAX_BATCH_BYTES, MAX_OPEN_BYTES / waiting.partitions());
+        for (Place place : waiting.due(partition, nowMs, MAX_INTENT_RECORDS)) {
+            room -= waiting.get(place.id()).size();
+            if (room < 0 && !ids.isEmpty()) {
+                break;
+            }
+            ids.add(place.id());
+        }
+        if (ids.isEmpty()) {
+            return;
+        }
+        Note.Writer last = lastProposed.get(partition);
+        short epoch = last == null || last.producerId() != producerId ? 0 : (short) (last.epoch() + 1);
+        Note.Writer writer = new Note.Writer(partition, producerId, epoch);
+        lastProposed.put(partition, writer);
+        proposed.put(partition, new Proposal(ids));
+        outbox.add(new Note.Intent(writer, fromOffset, ids));
+        if (epoch == Short.MAX_VALUE - 1) {
+            producerId = -1;
+        }
+    }
+
+    /** Returns the deliveries of the open intents that have none yet. Each needs a call of {@link #finished}. */
+    public List<Delivery> start() {
+        List<Delivery> deliveries = new ArrayList<>();
+        schedule.openIntents().forEach((partition, intent) -> {
+            if (!intent.writer().equals(started.put(partition, intent.writer()))) {
+                deliveries.add(new Delivery(
+                        intent,
+                        intent.ids().stream().map(waiting::get).toList(),
+                        !intent.writer().equals(lastProposed.get(partition))));
+            }
+        });
+        return deliveries;
+    }
+
+    /** Notes the outcome of a delivery, and returns it. The partition's next intent goes into the same batch. */
+    public Note.Outcome finished(Delivery delivery, long nowMs) {
+        Note.Outcome outcome = delivery.outcome(nowMs);
+        outbox.add(outcome);
+        propose(outcome.writer().partition(), outcome.fromOffset(), nowMs);
+        return outcome;
+    }
+
+    /**
+     * Returns the next batch of notes; none while the last has no answer. It has to be appended until that succeeds, or until the
+     * log refuses it for good. The trimmer's notes have batches of their own, which take turns with the others.
+     */
+    public List<Note> nextBatch(long elapsedMs) {
+        if (!appending.isEmpty()) {
+            return List.of();
+        }
+        boolean mayTrim = position >= trimmersEndOffset && (!wasTrimmersTurn || outbox.isEmpty());
+        appending = mayTrim ? trimmer.next(elapsedMs, this::isProposed, MAX_BATCH_BYTES) : List.of();
+        wasTrimmersTurn = !appending.isEmpty();
+        if (!wasTrimmersTurn) {
+            appending = new ArrayList<>();
+            for (int bytes = 0;
+                    bytes < MAX_BATCH_BYTES && !outbox.isEmpty();
+                    bytes += appending.getLast().encode().length) {
+                appending.add(outbox.remove());
+            }
+        }
+        return List.copyOf(appending);
+    }
+
+    private boolean isProposed(long id) {
+        return proposed.values().stream().anyMatch(proposal -> proposal.ids.contains(id));
+    }
+
+    /** Whether {@link #nextBatch} has work left although it has returned nothing. */
+    public boolean hasWork(long elapsedMs) {
+        return appending.isEmpty() && position >= trimmersEndOffset && trimmer.isCarrying(elapsedMs);
+    }
+
+    /** Notes that the batch is committed, and ends before an offset. */
+    public void appended(long endOffset) {
+        for (Note note : appending) {
+            if (note instanceof Note.Intent intent) {
+                requireNonNull(proposed.get(intent.writer().partition())).endOffset = endOffset;
+            }
+        }
+        trimmersEndOffset = wasTrimmersTurn ? endOffset : trimmersEndOffset;
+        appending = List.of();
+        appliedTo(position);
+    }
+
+    /** Drops a batch that the log refuses for good; returns false when delivery cannot go on without it. */
+    public boolean dropBatch(long elapsedMs) {
+        if (wasTrimmersTurn) {
+            trimmer.abandon(elapsedMs);
+            appending = List.of();
+        }
+        return wasTrimmersTurn;
+    }
+}

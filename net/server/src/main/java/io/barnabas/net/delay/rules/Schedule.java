@@ -1,0 +1,304 @@
+package io.barnabas.net.delay.rules;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.net.delay.header.ScheduleHeaders;
+import io.barnabas.net.delay.header.ScheduleRequest;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state that the committed records of a schedule topic add up to. Only the log changes it, in the order of the log, so every
+ * leader comes to the same result: a cancellation before an intent wins, and one behind it is too late.
+ *
+ * <pre>
+ *   request --> queued --Intent--> in an open intent --Outcome--> delivered
+ *                |  ^                     |
+ *        cancel  v  +------Outcome--------+  refused, or not sent
+ * </pre>
+ */
+public final class Schedule {
+
+    private static final int MAX_LISTED_BYTES = 1 << 20;
+
+    private final SortedStore store;
+    private final WaitingRecords waiting;
+
+    /** The open intents by target partition, each with only the records that it has taken. */
+    private final Map<Integer, Note.Intent> open = new TreeMap<>();
+
+    private final Set<Long> taken = new HashSet<>();
+
+    /** Records that were cancelled while in an open intent. They do not wait again. */
+    private final Set<Long> cancelledLate = new HashSet<>();
+
+    private boolean keepsDelivered;
+    private String lineage = "";
+    private long checkpointOffset = -1;
+    private long bytesBeforeCheckpoint;
+    private long bytesRead;
+    private long lastNoteMs = -1;
+
+    /**
+     * @param store an empty store
+     * @param partitions the number of the target's partitions
+     * @param keepsDelivered whether delivered records are kept for a {@link Takeover}
+     */
+    public Schedule(SortedStore store, int partitions, boolean keepsDelivered) {
+        this.store = store;
+        this.waiting = new WaitingRecords(store, partitions);
+        this.keepsDelivered = keepsDelivered;
+    }
+
+    /** Applies the next committed record of the log. */
+    public void apply(LogEntry entry) {
+        Optional<Note> note = Note.in(entry);
+        if (note.isPresent() || lastNoteMs < 0) {
+            lastNoteMs = entry.timestampMs();
+        }
+        if (note.isEmpty()) {
+            request(entry);
+            return;
+        }
+        switch (note.get()) {
+            case Note.Intent intent -> begin(intent);
+            case Note.Outcome outcome -> end(outcome);
+            case Note.Carried(Scheduled record) -> carry(entry.offset(), record);
+            case Note.Checkpoint checkpoint -> {
+                lineage = checkpoint.lineage();
+                checkpointOffset = entry.offset();
+                bytesBeforeCheckpoint = bytesRead;
+            }
+        }
+        bytesRead += Fields.size(entry.value());
+    }
+
+    /** Counts bytes of the log that have no effect, such as those of aborted transactions. */
+    public void skip(long bytes) {
+        bytesRead += bytes;
+    }
+
+    private void request(LogEntry entry) {
+        byte[] key = entry.key();
+        ScheduleRequest request = ScheduleHeaders.parse(entry.headers(), key != null, entry.timestampMs());
+        if (request instanceof ScheduleRequest.Deliver(long dueMs, boolean replace)) {
+            if (replace) {
+                cancel(requireNonNull(key), entry.offset());
+            }
+            Scheduled record = Scheduled.of(entry, dueMs);
+            waiting.add(entry.offset(), record);
+            bytesRead += record.size();
+            return;
+        }
+        // Invalid requests are refused before they are stored.
+        if (request instanceof ScheduleRequest.Cancel) {
+            cancel(requireNonNull(key), entry.offset());
+        }
+        bytesRead += Fields.size(key) + Fields.size(entry.value());
+    }
+
+    private void cancel(byte[] key, long offset) {
+        waiting.forEachOf(key, cancelledBefore(key), id -> {
+            if (taken.contains(id)) {
+                cancelledLate.add(id);
+            } else {
+                Scheduled record = waiting.get(id);
+                waiting.dequeue(record);
+                waiting.remove(record);
+            }
+        });
+        store.put(
+                cancellation(key),
+                ByteBuffer.allocate(Long.BYTES).putLong(offset).array());
+    }
+
+    private long cancelledBefore(byte[] key) {
+        byte[] offset = store.get(cancellation(key));
+        return offset == null ? 0 : ByteBuffer.wrap(offset).getLong();
+    }
+
+    private static byte[] cancellation(byte[] key) {
+        return Table.CANCELLATIONS.begin(key.length).put(key).array();
+    }
+
+    /** A record may be cancelled while it is being carried forward, and the log may begin behind its first copy. */
+    private void carry(long offset, Scheduled record) {
+        Optional<WaitingRecords.Stored> known = waiting.find(record.id());
+        if (known.isPresent()) {
+            waiting.move(offset, known.get().record());
+        } else if (record.key() == null || record.id() >= cancelledBefore(record.key())) {
+            waiting.add(offset, record);
+        }
+    }
+
+    private void begin(Note.Intent intent) {
+        if (open.containsKey(intent.writer().partition())) {
+            return;
+        }
+        List<Long> ids = new ArrayList<>();
+        for (long id : intent.ids()) {
+            Optional<WaitingRecords.Stored> stored = waiting.find(id);
+            if (stored.isPresent() && taken.add(id)) {
+                waiting.dequeue(stored.get().record());
+                ids.add(id);
+            }
+        }
+        if (!ids.isEmpty()) {
+            open.put(intent.writer().partition(), new Note.Intent(intent.writer(), intent.fromOffset(), ids));
+        }
+    }
+
+    private void end(Note.Outcome outcome) {
+        for (long id : outcome.delivered()) {
+            waiting.find(id).ifPresent(stored -> delivered(stored.record(), outcome));
+        }
+        Note.Intent intent = open.get(outcome.writer().partition());
+        if (intent == null || !intent.writer().equals(outcome.writer())) {
+            return;
+        }
+        open.remove(outcome.writer().partition());
+        Map<Long, Note.Refusal> refusals = new HashMap<>();
+        outcome.refused().forEach(refusal -> refusals.put(refusal.id(), refusal));
+        for (long id : intent.ids()) {
+            if (taken.remove(id)) {
+                giveBack(waiting.find(id).orElseThrow(), refusals.get(id));
+            }
+        }
+    }
+
+    private void delivered(Scheduled record, Note.Outcome outcome) {
+        if (!taken.remove(record.id())) {
+            waiting.dequeue(record);
+        }
+        cancelledLate.remove(record.id());
+        waiting.remove(record);
+        if (keepsDelivered) {
+            ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + Long.BYTES + record.size())
+                    .putInt(outcome.writer().partition())
+                    .putLong(outcome.fromOffset());
+            store.put(Table.DELIVERED.key(record.id()), record.write(out).array());
+        }
+    }
+
+    private void giveBack(WaitingRecords.Stored stored, Note.@Nullable Refusal refusal) {
+        Scheduled record = stored.record();
+        waiting.remove(record);
+        if (!cancelledLate.remove(record.id())) {
+            waiting.add(
+                    stored.offset(), refusal == null ? record : record.refused(refusal.reason(), refusal.retryMs()));
+        }
+    }
+
+    /** The lineage of the last checkpoint; empty when there is none. */
+    public String lineage() {
+        return lineage;
+    }
+
+    public long waitingCount() {
+        return waiting.count();
+    }
+
+    public long refusedCount() {
+        return waiting.refused();
+    }
+
+    /** Returns for how long the first record of a queue or an intent has been due, at most; 0 when none is due. */
+    public long overdueMs(long nowMs) {
+        Stream<Long> queued = IntStream.range(0, waiting.partitions())
+                .boxed()
+                .flatMap(partition -> waiting.due(partition, nowMs, 1).stream())
+                .map(Place::id);
+        return Stream.concat(
+                        queued,
+                        open.values().stream().map(intent -> intent.ids().getFirst()))
+                .flatMap(id -> waiting.find(id).stream())
+                .map(WaitingRecords.Stored::record)
+                // A record that was scheduled for the past is not overdue since then.
+                .map(record -> nowMs - Math.max(record.attemptMs(), record.appendMs()))
+                .reduce(0L, Math::max);
+    }
+
+    /** Returns the page of waiting records behind a place: of one key, or of all. */
+    public Listing list(byte @Nullable [] key, Place after, int limit) {
+        TreeMap<Place, Long> first = new TreeMap<>();
+        long[] seen = {0};
+        Consumer<Place> offer = place -> {
+            seen[0]++;
+            if (place.compareTo(after) > 0) {
+                first.put(place, place.id());
+            }
+            if (first.size() > limit) {
+                first.pollLastEntry();
+            }
+        };
+        if (key == null) {
+            taken.forEach(id -> offer.accept(waiting.get(id).place()));
+            for (int partition = 0; partition < waiting.partitions(); partition++) {
+                waiting.queue(partition, after, limit).forEach(offer);
+            }
+        } else {
+            waiting.forEachOf(key, 0, id -> offer.accept(waiting.get(id).place()));
+        }
+        List<Scheduled> records = new ArrayList<>();
+        for (long bytes = 0;
+                !first.isEmpty() && bytes < MAX_LISTED_BYTES;
+                bytes += records.getLast().size()) {
+            records.add(waiting.get(first.pollFirstEntry().getValue()));
+        }
+        return new Listing(waiting.count(), waiting.refused(), key == null ? waiting.count() : seen[0], records);
+    }
+
+    SortedStore store() {
+        return store;
+    }
+
+    WaitingRecords waiting() {
+        return waiting;
+    }
+
+    Map<Integer, Note.Intent> openIntents() {
+        return open;
+    }
+
+    boolean isTaken(long id) {
+        return taken.contains(id);
+    }
+
+    /** The time of the last note, or else of the first record. */
+    long lastNoteMs() {
+        return lastNoteMs;
+    }
+
+    long checkpointOffset() {
+        return checkpointOffset;
+    }
+
+    /** The uncompressed bytes in the log that belong to no waiting record, roughly. */
+    long garbageBytes() {
+        return bytesRead - waiting.bytes();
+    }
+
+    /** Forgets what only the log before the last checkpoint needed. No carried record may be on its way. */
+    void trimmed() {
+        bytesRead -= bytesBeforeCheckpoint;
+        bytesBeforeCheckpoint = 0;
+        Table.CANCELLATIONS.clear(store);
+    }
+
+    void forgetDelivered() {
+        keepsDelivered = false;
+        Table.DELIVERED.clear(store);
+        Table.FOUND.clear(store);
+    }
+}
