@@ -59,6 +59,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <jspecify.version>1.0.1</jspecify.version>
     <rocksdb.version>11.8.1</rocksdb.version>
+    <datasketches.version>9.1.0</datasketches.version>
     <picocli.version>4.7.7</picocli.version>
     <pcollections.version>5.0.0</pcollections.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -202,6 +203,11 @@
         <groupId>org.rocksdb</groupId>
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.datasketches</groupId>
+        <artifactId>datasketches-java</artifactId>
+        <version>${datasketches.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

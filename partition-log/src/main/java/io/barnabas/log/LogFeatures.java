@@ -10,13 +10,15 @@ import java.util.function.BooleanSupplier;
  * @param journal whether small writes may be made durable in the journal of their log directory
  * @param roundFrames whether one frame may carry the messages of many partitions
  * @param filesOnFirstWrite whether a replica may have no files until its first batch is written
+ * @param keyFilters whether segments may have key filters, on the disks and in the remote storage
  */
 public record LogFeatures(
         boolean recoveryPoints,
         BooleanSupplier journal,
         BooleanSupplier roundFrames,
-        BooleanSupplier filesOnFirstWrite) {
+        BooleanSupplier filesOnFirstWrite,
+        BooleanSupplier keyFilters) {
 
     /** The features of the newest level. */
-    public static final LogFeatures ALL = new LogFeatures(true, () -> true, () -> true, () -> true);
+    public static final LogFeatures ALL = new LogFeatures(true, () -> true, () -> true, () -> true, () -> true);
 }

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.IsolationLevel;
 
 /**
- * One replica of one partition. No method waits for the disk or the network but {@link #read} and {@link
- * #lastCandidates}; all may be called from any thread.
+ * One replica of one partition. No method waits for the disk or the network but {@link #read}, {@link #readBelow}
+ * and {@link #lastCandidates}; all may be called from any thread.
  */
 public interface PartitionReplica {
 
@@ -99,6 +99,14 @@ public interface PartitionReplica {
      * listener runs in the middle of replication: it must do no more than note the change.
      */
     Registration watch(Runnable listener);
+
+    /**
+     * Reads at least one batch as {@link #read} does, for a reader that stops at {@code endOffset}: nothing from there on is
+     * downloaded ahead. The result may reach beyond that offset.
+     */
+    default ReadOutcome readBelow(long offset, long endOffset, int maxBytes, IsolationLevel isolation) {
+        return read(offset, maxBytes, true, isolation);
+    }
 
     /** Reads batches up to the high watermark. */
     default ReadOutcome read(long offset, int maxBytes, boolean atLeastOne) {

@@ -5,10 +5,11 @@ import java.util.Optional;
 /**
  * The condition of one replica.
  *
- * @param sizeInBytes bytes in segment files
+ * @param sizeInBytes bytes in segment files and their filter files
  * @param segments number of segment files
  * @param catchUp how far a learner has copied the log; empty for a voter
  * @param scrub how far the background check of the data has come
+ * @param filters the key filters; empty unless the topic has them
  * @param failure why the replica stopped; empty when it has not failed
  */
 public record ReplicaStatus(
@@ -16,7 +17,31 @@ public record ReplicaStatus(
         int segments,
         Optional<CatchUpProgress> catchUp,
         ScrubStatus scrub,
+        Optional<FilterStatus> filters,
         Optional<String> failure) {
+
+    /** Creates the status of a replica without key filters. */
+    public ReplicaStatus(
+            long sizeInBytes,
+            int segments,
+            Optional<CatchUpProgress> catchUp,
+            ScrubStatus scrub,
+            Optional<String> failure) {
+        this(sizeInBytes, segments, catchUp, scrub, Optional.empty(), failure);
+    }
+
+    /** Bytes in segment files alone. */
+    public long segmentBytes() {
+        return sizeInBytes - filters.map(FilterStatus::filterBytes).orElse(0L);
+    }
+
+    /**
+     * The key filters on a replica's disk.
+     *
+     * @param filterBytes bytes in filter files
+     * @param unfilteredBytes bytes of batches that have no filter, and that every search reads
+     */
+    public record FilterStatus(long filterBytes, long unfilteredBytes) {}
 
     /** Ends the failure of a replica that does not run again on its files, whatever the first cause was. */
     public static final String NEEDS_REPAIR = "its files may lack what it has acknowledged until it is repaired";

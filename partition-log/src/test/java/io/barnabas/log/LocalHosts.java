@@ -58,6 +58,7 @@ final class LocalHosts implements AutoCloseable {
     private volatile long peerTimeoutMs = 1_000;
     private volatile boolean haveRecoveryPoints = true;
     private volatile boolean filesOnFirstWrite = true;
+    private volatile boolean keyFilters = true;
 
     LocalHosts(Path directory, int count, FlushMode flushMode) throws IOException {
         this(directory, count, flushMode, id -> SegmentFiles.direct());
@@ -91,6 +92,11 @@ final class LocalHosts implements AutoCloseable {
     /** Whether replicas that are created from now on have no files until they are written. */
     void filesOnFirstWrite(boolean deferred) {
         filesOnFirstWrite = deferred;
+    }
+
+    /** Whether the feature level has key filters. */
+    void keyFilters(boolean allowed) {
+        keyFilters = allowed;
     }
 
     Path directory(int id) {
@@ -143,7 +149,8 @@ final class LocalHosts implements AutoCloseable {
                         haveRecoveryPoints,
                         () -> haveRecoveryPoints,
                         () -> haveRecoveryPoints,
-                        () -> haveRecoveryPoints && filesOnFirstWrite)));
+                        () -> haveRecoveryPoints && filesOnFirstWrite,
+                        () -> keyFilters)));
         running.put(id, host);
         return host;
     }

@@ -1,6 +1,7 @@
 package io.barnabas.log.directory;
 
 import io.barnabas.log.compact.IoThrottle;
+import io.barnabas.log.filter.FilterFile;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class ReplicaCopy {
     }
 
     /**
-     * Copies the closed segments; the replica may run.
+     * Copies the closed segments and their filter files; the replica may run.
      *
      * @return the number of bytes copied
      */
@@ -98,12 +99,19 @@ final class ReplicaCopy {
             try {
                 copy(segments.get(i));
                 copiedOffset = baseOffset(segments.get(i + 1));
+                copyFilter(FilterFile.of(segments.get(i)));
             } catch (NoSuchFileException e) {
                 // The segment was trimmed or compacted away meanwhile.
                 continue;
             }
         }
         return copiedBytes - before;
+    }
+
+    private void copyFilter(Path file) throws IOException {
+        if (Files.exists(file)) {
+            copy(file);
+        }
     }
 
     private static long baseOffset(Path segment) {

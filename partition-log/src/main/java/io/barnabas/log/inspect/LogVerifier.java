@@ -1,6 +1,7 @@
 package io.barnabas.log.inspect;
 
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.filter.FilterFile;
 import io.barnabas.log.inspect.ReplicaPaths.SegmentPath;
 import io.barnabas.log.replication.StartOffsetFile;
 import io.barnabas.log.rules.BatchHeader;
@@ -152,7 +153,9 @@ public final class LogVerifier {
     private long readSmallFiles() throws IOException {
         for (Path file : ReadOnlyFiles.INSTANCE.list(replica.segments())) {
             String name = file.getFileName().toString();
-            if (!KNOWN.matcher(name).matches()) {
+            if (FilterFile.isFilter(file)) {
+                checkFilter(file);
+            } else if (!KNOWN.matcher(name).matches()) {
                 findings.accept(Finding.note(file, "no file of a log; it is left alone"));
             } else if (name.endsWith(".tmp")) {
                 findings.accept(Finding.note(file, "a leftover of an interrupted write; it is not used"));
@@ -170,6 +173,20 @@ public final class LogVerifier {
         } catch (IOException e) {
             findings.accept(Finding.damage(replica.segments().resolve("start-offset"), DiskFault.reasonOf(e)));
             return Long.MAX_VALUE;
+        }
+    }
+
+    private void checkFilter(Path file) {
+        // A running node may be writing or deleting it.
+        if (!inUse) {
+            try (FilterFile filters = new FilterFile(ReadOnlyFiles.INSTANCE.open(file))) {
+                filters.verify();
+            } catch (IOException e) {
+                findings.accept(Finding.note(
+                        file,
+                        DiskFault.reasonOf(e)
+                                + "; no record is affected, and the node builds it again when it finds the fault"));
+            }
         }
     }
 

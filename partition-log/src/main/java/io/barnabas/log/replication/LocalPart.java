@@ -47,6 +47,11 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
     }
 
     @Override
+    public boolean hasKeyFilters() {
+        return replica.filters().isEnabled();
+    }
+
+    @Override
     public Leadership leadership() {
         return replica.election();
     }

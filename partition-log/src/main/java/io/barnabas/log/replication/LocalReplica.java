@@ -19,7 +19,9 @@ import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.LeaderHistory;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.ProducerEntry;
+import io.barnabas.log.rules.SearchTerm;
 import io.barnabas.log.rules.SpaceLimits;
 import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.log.segment.CorruptLogException;
@@ -63,6 +65,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     private final Lane lane;
     private final ReplicaReads reads;
     private final ReplicaScrub scrub;
+    private final ReplicaFilters filters;
     private final LocalLog local;
     private final RemoteLog remote;
     private final ChangedReplicas.Flag changed;
@@ -85,6 +88,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         this.appends = new ReplicaAppends(this, environment);
         this.reads = new ReplicaReads(this, environment);
         this.scrub = new ReplicaScrub(this, environment.files(), environment.clockMs());
+        this.filters = new ReplicaFilters(this, environment);
         this.local = new LocalPart(this, environment);
         this.changed = environment.changed().flag(partitionId);
         this.remote = new RemoteLog(local, environment.tier());
@@ -150,6 +154,10 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     RemoteLog remote() {
         return remote;
+    }
+
+    ReplicaFilters filters() {
+        return filters;
     }
 
     ReplicaReads reads() {
@@ -406,8 +414,11 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     @Override
     public boolean hasReaders() {
-        // Each replica compacts its own log.
-        return election().local() || config.compaction().enabled() || reads.hasServedAsFollower();
+        // Each replica compacts its own log, and builds its own filters.
+        return election().local()
+                || config.compaction().enabled()
+                || filters.isEnabled()
+                || reads.hasServedAsFollower();
     }
 
     @Override
@@ -425,6 +436,11 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         // Until the metadata has told of the partition, its settings are the node's defaults and not the topic's.
         return Optional.ofNullable(preference.isEmpty() ? null : running())
                 .map(open -> new CleanableReplica(this, open.log(), open.space()));
+    }
+
+    @Override
+    public boolean updateFilters() throws IOException {
+        return filters.update();
     }
 
     @Override
@@ -517,6 +533,16 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     }
 
     @Override
+    public ReadOutcome readBelow(long offset, long endOffset, int maxBytes, IsolationLevel isolation) {
+        return reads.read(offset, endOffset, maxBytes, true, isolation);
+    }
+
+    @Override
+    public OffsetRange lastCandidates(SearchTerm term, long fromOffset, long toOffset) {
+        return filters.lastCandidates(term, new OffsetRange(fromOffset, toOffset));
+    }
+
+    @Override
     public CompletableFuture<ReadOutcome> readAsync(
             long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
         return reads.readAsync(offset, maxBytes, atLeastOne, isolation);
@@ -569,16 +595,23 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     }
 
     long sizeInBytes() {
-        return openSegments().map(SegmentLog::sizeInBytes).orElse(0L);
+        return sizeWith(filters.status());
+    }
+
+    private long sizeWith(Optional<ReplicaStatus.FilterStatus> filterFiles) {
+        return openSegments().map(SegmentLog::sizeInBytes).orElse(0L)
+                + filterFiles.map(ReplicaStatus.FilterStatus::filterBytes).orElse(0L);
     }
 
     @Override
     public ReplicaStatus status() {
+        Optional<ReplicaStatus.FilterStatus> filterFiles = filters.status();
         return new ReplicaStatus(
-                sizeInBytes(),
+                sizeWith(filterFiles),
                 openSegments().map(SegmentLog::segments).orElse(0),
                 catchUp(),
                 scrub.status(),
+                filterFiles,
                 Optional.ofNullable(failure));
     }
 

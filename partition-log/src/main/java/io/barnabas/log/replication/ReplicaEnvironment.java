@@ -38,6 +38,7 @@ import java.util.function.LongSupplier;
  * @param elected is given each replica that begins to serve as leader
  * @param changed collects the replicas that the node has to check
  * @param tier the threads and caches of tiered partitions
+ * @param keyFilters whether the feature level allows key filters
  * @param metrics the latencies and counters of the node
  */
 record ReplicaEnvironment(
@@ -62,4 +63,5 @@ record ReplicaEnvironment(
         Consumer<LocalReplica> elected,
         ChangedReplicas changed,
         TieredStorage tier,
+        BooleanSupplier keyFilters,
         LogMetrics metrics) {}

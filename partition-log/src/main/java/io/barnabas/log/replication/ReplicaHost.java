@@ -118,6 +118,7 @@ public final class ReplicaHost implements PartitionHost {
                         () -> dynamic.cleaner(),
                         unpacking,
                         config.retentionCheckMs()),
+                config.features().keyFilters(),
                 metrics);
         this.opener = new ReplicaOpener(config, () -> dynamic, environment, replicas, specs, forUpkeep);
         this.survey = new ReplicaSurvey(environment, opener);

@@ -49,6 +49,11 @@ final class ReplicaReads {
 
     /** See {@link PartitionReplica#read}. */
     ReadOutcome read(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
+        return read(offset, Long.MAX_VALUE, maxBytes, atLeastOne, isolation);
+    }
+
+    /** @param endOffset the offset up to which the remote storage is read ahead */
+    ReadOutcome read(long offset, long endOffset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
         ReplicaLog open = replica.servedLog();
         if (open == null) {
             return unavailable();
@@ -58,7 +63,7 @@ final class ReplicaReads {
         if (offset < offsets.logStartOffset() || offset > limit) {
             return new ReadOutcome.OutOfRange(offsets);
         } else if (offsets.isRemote(offset)) {
-            return replica.remote().read(offset, maxBytes, atLeastOne, isolation);
+            return replica.remote().read(offset, endOffset, maxBytes, atLeastOne, isolation);
         }
         try {
             LogSlice slice = open.segments().slice(offset, limit, maxBytes, atLeastOne);
@@ -70,13 +75,13 @@ final class ReplicaReads {
                 return committed;
             }
             slice.release();
-            return read(offset, maxBytes, atLeastOne, isolation);
+            return read(offset, endOffset, maxBytes, atLeastOne, isolation);
         } catch (IllegalArgumentException e) {
             Offsets now = replica.offsets();
             if (offset < now.localStartOffset()) {
                 // The log was trimmed after the offsets were read.
                 return now.isRemote(offset)
-                        ? replica.remote().read(offset, maxBytes, atLeastOne, isolation)
+                        ? replica.remote().read(offset, endOffset, maxBytes, atLeastOne, isolation)
                         : new ReadOutcome.OutOfRange(now);
             }
             throw e;

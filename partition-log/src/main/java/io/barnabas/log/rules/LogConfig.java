@@ -202,8 +202,9 @@ public record LogConfig(
      * @param bytes a segment is rolled before it grows past this ({@code segment.bytes})
      * @param ms a segment is rolled when its first batch is older than this ({@code segment.ms})
      * @param indexIntervalBytes bytes of log between two index entries ({@code index.interval.bytes})
+     * @param keyFilters whether segments get filters for a search by key or header ({@code key.filter.enable})
      */
-    public record Segments(int bytes, long ms, int indexIntervalBytes) {
+    public record Segments(int bytes, long ms, int indexIntervalBytes, boolean keyFilters) {
 
         /** Kafka's defaults. */
         public static final Segments DEFAULT = new Segments(1 << 30, 604_800_000L, 4096);
@@ -212,6 +213,11 @@ public record LogConfig(
             if (bytes <= 0 || ms <= 0 || indexIntervalBytes < 0) {
                 throw new IllegalArgumentException("sizes and times of a log must be positive");
             }
+        }
+
+        /** Creates the settings of segments without key filters. */
+        public Segments(int bytes, long ms, int indexIntervalBytes) {
+            this(bytes, ms, indexIntervalBytes, false);
         }
     }
 

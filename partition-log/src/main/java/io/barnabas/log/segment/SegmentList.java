@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.log.filter.FilterFile;
 import io.barnabas.log.index.IndexSink;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -233,7 +234,7 @@ final class SegmentList {
                 segment.file().delete();
             }
             for (Path file : files.list(directory)) {
-                if (SwapRecovery.isPassing(file)) {
+                if (SwapRecovery.isPassing(file) || FilterFile.isFilter(file)) {
                     files.delete(file);
                 }
             }

@@ -36,6 +36,7 @@ public final class SegmentLog implements Compactable, Closeable {
     private final CleanedOffset cleaned;
     private final SegmentList segments;
     private final SegmentReads reads;
+    private final LogFilters filters;
 
     private SegmentLog(
             SegmentFiles files,
@@ -55,6 +56,7 @@ public final class SegmentLog implements Compactable, Closeable {
         this.segments = new SegmentList(files, directory, index, run.run(), config);
         this.reads = new SegmentReads(segments::open);
         this.recovery = run.report();
+        this.filters = new LogFilters(files, this, segments, run.found());
     }
 
     /**
@@ -96,6 +98,11 @@ public final class SegmentLog implements Compactable, Closeable {
     /** Changes the settings; those of segments apply to segments that begin from now on. */
     public void configure(SegmentLogConfig changed) {
         config = changed;
+    }
+
+    /** The key filters of the segments. */
+    public LogFilters filters() {
+        return filters;
     }
 
     /** The result of opening the log. */
@@ -242,6 +249,7 @@ public final class SegmentLog implements Compactable, Closeable {
         }
         cleaned.moveTo(Math.min(offset, cleaned.offset()));
         segments.truncateTo(offset);
+        filters.truncated();
     }
 
     /**
@@ -256,6 +264,7 @@ public final class SegmentLog implements Compactable, Closeable {
             return;
         }
         segments.trimTo(offset);
+        filters.segmentsRemoved();
     }
 
     /** The facts of each segment, oldest first. */
@@ -281,6 +290,7 @@ public final class SegmentLog implements Compactable, Closeable {
         segments.requireOpen();
         cleaned.moveTo(0);
         segments.restartAt(offset, config);
+        filters.segmentsRemoved();
         flush();
     }
 
@@ -421,7 +431,9 @@ public final class SegmentLog implements Compactable, Closeable {
 
     /** Replaces {@code old} by {@code next}; see {@link Replacement}. */
     boolean swap(List<Segment> old, Segment next) throws IOException {
-        return segments.swap(old, next);
+        boolean isSwapped = segments.swap(old, next);
+        filters.segmentsRemoved();
+        return isSwapped;
     }
 
     /** The offset up to which the log has been compacted, 0 when it never was. */
@@ -463,7 +475,11 @@ public final class SegmentLog implements Compactable, Closeable {
     /** Closes the files; those of slices stay open until these are released. Does not flush. */
     @Override
     public void close() throws IOException {
-        segments.close();
+        try {
+            segments.close();
+        } finally {
+            filters.closed();
+        }
     }
 
     /**

@@ -35,6 +35,7 @@ final class SegmentRecovery {
     private final long durableOffset;
     private final List<Segment> segments = new ArrayList<>();
     private ByteBuffer chunk = ByteBuffer.allocate(0);
+    private List<Path> found = List.of();
     private long batchesChecked;
     private Optional<Report.Cut> cut = Optional.empty();
     private Optional<CleanShutdown> clean = Optional.empty();
@@ -61,7 +62,8 @@ final class SegmentRecovery {
 
     /** Returns the open segments, oldest first; none when the directory has none. */
     List<Segment> run() throws IOException {
-        if (files.list(directory).isEmpty()) {
+        found = files.list(directory);
+        if (found.isEmpty()) {
             forgetIndexBeyondEnd();
             return segments;
         }
@@ -87,11 +89,16 @@ final class SegmentRecovery {
 
     /** Reads the file of a clean shutdown; returns whether there is one to remove, valid or not. */
     private boolean readCleanShutdown(List<Long> bases) throws IOException {
-        Optional<CleanShutdown> found = CleanShutdown.read(files, directory);
-        if (found.isPresent() && found.get().isOf(directory, bases)) {
-            clean = found;
+        Optional<CleanShutdown> read = CleanShutdown.read(files, directory);
+        if (read.isPresent() && read.get().isOf(directory, bases)) {
+            clean = read;
         }
         return CleanShutdown.exists(files, directory);
+    }
+
+    /** The files that the directory had before the recovery. */
+    List<Path> found() {
+        return found;
     }
 
     Report report() {

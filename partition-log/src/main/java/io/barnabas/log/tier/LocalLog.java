@@ -29,6 +29,9 @@ public interface LocalLog {
 
     LogConfig config();
 
+    /** Whether segments are uploaded with key filters. */
+    boolean hasKeyFilters();
+
     Leadership leadership();
 
     Offsets offsets();

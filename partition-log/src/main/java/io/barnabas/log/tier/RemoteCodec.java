@@ -1,12 +1,14 @@
 package io.barnabas.log.tier;
 
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.filter.KeyFilter;
 import io.barnabas.log.proto.AbortedRange;
 import io.barnabas.log.proto.FirstOfEpoch;
 import io.barnabas.log.proto.IndexedChunk;
 import io.barnabas.log.proto.LastOfProducer;
 import io.barnabas.log.proto.ListedSegment;
 import io.barnabas.log.proto.ListedStart;
+import io.barnabas.log.proto.StoredKeyFilter;
 import io.barnabas.log.proto.StoredManifest;
 import io.barnabas.log.proto.StoredSegmentIndex;
 import io.barnabas.log.tier.rules.EpochStart;
@@ -63,6 +65,7 @@ final class RemoteCodec {
         for (List<ListedSegment> segments : List.of(message.getSegmentsList(), message.getAbandonedList())) {
             for (ListedSegment segment : segments) {
                 requireSize(segment.getRecordBytes());
+                requireSize(segment.getFilterBytes());
                 requireSize(segment.getIndexBytes());
             }
         }
@@ -96,6 +99,7 @@ final class RemoteCodec {
                 .setSkippedFirst(segment.fromOffset() - name.baseOffset())
                 .setSkippedLast(name.nextOffset() - segment.toOffset())
                 .setRecordBytes(segment.recordBytes())
+                .setFilterBytes(segment.filterBytes())
                 .setIndexBytes(segment.indexBytes())
                 .setMaxTimestamp(segment.maxTimestamp())
                 .setExpiredMs(segment.expiredMs())
@@ -109,6 +113,7 @@ final class RemoteCodec {
                 listed.getBaseOffset() + listed.getSkippedFirst(),
                 next - listed.getSkippedLast(),
                 listed.getRecordBytes(),
+                listed.getFilterBytes(),
                 listed.getIndexBytes(),
                 listed.getMaxTimestamp(),
                 listed.getExpiredMs());
@@ -141,6 +146,7 @@ final class RemoteCodec {
                         .setProducerId(aborted.producerId())
                         .setFirstOffset(aborted.firstOffset())
                         .setMarkerOffset(aborted.lastOffset())));
+        index.filters().forEach(filter -> message.addFilters(filter.stored()));
         index.epochs().forEach(epoch -> message.addEpochs(encode(epoch)));
         index.producers()
                 .forEach(producer -> message.addProducers(LastOfProducer.newBuilder()
@@ -163,6 +169,10 @@ final class RemoteCodec {
                     chunk.getNextOffset(), position, chunk.getBytes(), chunk.getMaxTimestamp(), chunk.getCrc()));
             position += chunk.getBytes();
         }
+        List<KeyFilter> filters = new ArrayList<>();
+        for (StoredKeyFilter filter : message.getFiltersList()) {
+            filters.add(KeyFilter.of(filter));
+        }
         return new RemoteIndex(
                 List.copyOf(chunks),
                 message.getAbortedList().stream()
@@ -177,7 +187,8 @@ final class RemoteCodec {
                                 one.getLastSequence(),
                                 one.getLastOffset()))
                         .toList(),
-                message.getRecords());
+                message.getRecords(),
+                List.copyOf(filters));
     }
 
     private static void requireKnown(int version) throws IOException {

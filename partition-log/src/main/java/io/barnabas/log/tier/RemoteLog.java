@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The part of a replica's log that lies below the local one. Until the leader has read the manifest in its own epoch it does
- * not know where the log starts: readers then wait, and are never told that their offset is out of range. No method blocks.
+ * not know where the log starts: readers then wait, and are never told that their offset is out of range. Only {@link #lastCandidates}
+ * blocks.
  */
 public final class RemoteLog {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteLog.class);
@@ -169,8 +170,8 @@ public final class RemoteLog {
                         archiver.failure().map(cause -> UNREAD + ": " + cause).orElse(UNREAD)));
     }
 
-    /** Reads batches as {@link PartitionReplica#read} does, at an offset below the local log. */
-    public ReadOutcome read(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
+    /** Reads batches as {@link PartitionReplica#read} does, at an offset below the local log; downloads ahead up to another. */
+    public ReadOutcome read(long offset, long endOffset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
         Optional<Term> present = term();
         Attempt<Manifest> attempt = manifest(present);
         Offsets offsets = offsets(local.offsets());
@@ -179,8 +180,9 @@ public final class RemoteLog {
             case Attempt.Ready<Manifest>(Manifest manifest)
             when offset < manifest.startOffset() -> new ReadOutcome.OutOfRange(offsets);
             case Attempt.Ready<Manifest>(Manifest manifest) -> {
-                ReadOutcome read =
-                        present.orElseThrow().reader().read(manifest, offset, maxBytes, atLeastOne, isolation, offsets);
+                ReadOutcome read = present.orElseThrow()
+                        .reader()
+                        .read(manifest, new OffsetRange(offset, endOffset), maxBytes, atLeastOne, isolation, offsets);
                 if (atLeastOne
                         && read instanceof ReadOutcome.Records none
                         && none.records().sizeInBytes() == 0) {
@@ -191,6 +193,25 @@ public final class RemoteLog {
                 yield read;
             }
         };
+    }
+
+    /**
+     * Returns the newest offsets below the local log that may have a term, as {@link PartitionReplica#lastCandidates} does.
+     * Waits a few seconds at most for the store.
+     */
+    public OffsetRange lastCandidates(long hash, OffsetRange within) {
+        Optional<Term> present = term();
+        if (present.isEmpty()) {
+            return within;
+        }
+        long deadlineNs = System.nanoTime() + LOOKUP_NS;
+        try {
+            Manifest manifest = RemoteSeek.await(() -> manifest(present), deadlineNs);
+            return new RemoteFilterSearch(present.get().reader(), manifest, hash).lastCandidates(within, deadlineNs);
+        } catch (IOException e) {
+            // The read that follows reports the cause.
+            return within;
+        }
     }
 
     /** Calls {@code wake} once, when a read at an offset below the local log is worth another attempt. */

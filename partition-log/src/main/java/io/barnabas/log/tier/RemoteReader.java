@@ -71,7 +71,7 @@ final class RemoteReader {
     /** A downloaded chunk. */
     record Located(RemoteSegment segment, RemoteIndex index, RemoteIndex.Chunk chunk, ScratchSegment file) {}
 
-    private record Key(StoredPartition stored, SegmentName name, int position) {}
+    private record Key(StoredPartition stored, SegmentName name, long position) {}
 
     static String missing(OffsetRange hole) {
         return hole + " are missing in the remote storage";
@@ -114,7 +114,20 @@ final class RemoteReader {
                 node.chunks().get(key(segment, chunk.position()), weight, isAhead, () -> download(segment, chunk)));
     }
 
-    private Key key(RemoteSegment segment, int position) {
+    /** Returns the bytes of a key filter's shard at a position of the object. */
+    Attempt<byte[]> shard(RemoteSegment segment, long position, int length, boolean isAhead) {
+        Key key = key(segment, position);
+        Attempt<byte[]> shard = attempt(
+                segment,
+                node.shards()
+                        .get(key, length + INDEX_OVERHEAD, isAhead, () -> stored.shard(segment, position, length)));
+        if (!isAhead && shard instanceof Attempt.Ready) {
+            node.shards().usedUp(key);
+        }
+        return shard;
+    }
+
+    private Key key(RemoteSegment segment, long position) {
         return new Key(stored, segment.name(), position);
     }
 
@@ -155,20 +168,26 @@ final class RemoteReader {
     void usedUp(RemoteSegment segment, RemoteIndex.Chunk chunk) {
         node.chunks().usedUp(key(segment, chunk.position()));
         if (chunk.nextOffset() >= segment.toOffset()) {
-            node.indexes().usedUp(key(segment, -1));
+            usedUp(segment);
         }
     }
 
-    /** Reads batches as {@link PartitionReplica#read} does, at an offset below the local log. */
+    /** Lets the cache evict the index of a segment that its reader has passed. */
+    void usedUp(RemoteSegment segment) {
+        node.indexes().usedUp(key(segment, -1));
+    }
+
+    /** Reads batches as {@link PartitionReplica#read} does, from the first of some offsets, which is below the local log. */
     ReadOutcome read(
             Manifest manifest,
-            long offset,
+            OffsetRange wanted,
             int maxBytes,
             boolean atLeastOne,
             IsolationLevel isolation,
             Offsets offsets) {
+        long offset = wanted.from();
         Attempt<Located> attempt = locate(manifest, offset, false);
-        readAhead(manifest, offset, offsets.localStartOffset());
+        readAhead(manifest, offset, Math.min(wanted.to(), offsets.localStartOffset()));
         if (!(attempt instanceof Attempt.Ready<Located>(Located at))) {
             return new ReadOutcome.Loading(offsets, ((Attempt.Waiting<Located>) attempt).reason());
         }
@@ -190,16 +209,19 @@ final class RemoteReader {
     }
 
     /** Begins the downloads that a reader at an offset needs next. */
-    private void readAhead(Manifest manifest, long offset, long localStart) {
+    private void readAhead(Manifest manifest, long offset, long endOffset) {
         int left = AHEAD + 1;
         for (RemoteSegment segment : manifest.from(offset)) {
-            if (left <= 0 || segment.fromOffset() >= localStart) {
+            if (left <= 0 || segment.fromOffset() >= endOffset) {
                 return;
             }
             if (index(segment, true) instanceof Attempt.Ready<RemoteIndex>(RemoteIndex index)) {
                 for (RemoteIndex.Chunk chunk : index.chunks()) {
                     if (chunk.nextOffset() > offset && left-- > 0) {
                         file(segment, chunk, true);
+                    }
+                    if (chunk.nextOffset() >= endOffset) {
+                        return;
                     }
                 }
             } else {

@@ -1,7 +1,6 @@
 package io.barnabas.log.tier;
 
 import io.barnabas.log.AbortedTransaction;
-import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.segment.BatchRegion;
 import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.SegmentName;
@@ -10,22 +9,22 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
+import java.util.function.BooleanSupplier;
 
 /** Uploads the segments of one leader, and remembers which of them the manifest may not list yet. */
 final class SegmentUploader {
     private final StoredPartition stored;
     private final int epoch;
-    private final DecompressionBudget unpacking;
-    private final LongSupplier clockMs;
+    private final TieredStorage node;
+    private final BooleanSupplier hasKeyFilters;
     private final AtomicLong lastMs = new AtomicLong();
     private final Set<SegmentName> unlisted = ConcurrentHashMap.newKeySet();
 
-    SegmentUploader(StoredPartition stored, int epoch, DecompressionBudget unpacking, LongSupplier clockMs) {
+    SegmentUploader(StoredPartition stored, int epoch, TieredStorage node, BooleanSupplier hasKeyFilters) {
         this.stored = stored;
         this.epoch = epoch;
-        this.unpacking = unpacking;
-        this.clockMs = clockMs;
+        this.node = node;
+        this.hasKeyFilters = hasKeyFilters;
     }
 
     /**
@@ -36,13 +35,22 @@ final class SegmentUploader {
     StoredPartition.Indexed upload(long baseOffset, BatchRegion batches, Collection<AbortedTransaction> aborted)
             throws IOException {
         RemoteIndex.Builder builder = new RemoteIndex.Builder(aborted);
-        batches.scan(unpacking, builder::add);
-        RemoteIndex index = builder.build();
-        long nowMs = lastMs.updateAndGet(last -> Math.max(last + 1, clockMs.getAsLong()));
+        try (UploadFilters filters = new UploadFilters(node, baseOffset, hasKeyFilters.getAsBoolean())) {
+            batches.scan(node.unpacking(), (header, batch, maxTimestamp) -> {
+                builder.add(header, batch, maxTimestamp);
+                filters.add(header, batch);
+            });
+            return upload(baseOffset, batches, filters, builder.build().with(filters.finish()));
+        }
+    }
+
+    private StoredPartition.Indexed upload(
+            long baseOffset, BatchRegion batches, UploadFilters filters, RemoteIndex index) throws IOException {
+        long nowMs = lastMs.updateAndGet(last -> Math.max(last + 1, node.nowMs()));
         SegmentName name = new SegmentName(baseOffset, index.chunks().getLast().nextOffset(), epoch, nowMs);
         unlisted.add(name);
         try {
-            return stored.upload(name, batches, index);
+            return stored.upload(name, batches, filters::shards, index);
         } catch (IOException | RuntimeException e) {
             unlisted.remove(name);
             throw e;

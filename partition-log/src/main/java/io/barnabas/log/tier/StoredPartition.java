@@ -16,16 +16,18 @@ import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * The objects of one partition: its manifest, and its segments, each of which is batches as the log has them followed by a
- * {@link RemoteIndex}. Every call blocks.
+ * The objects of one partition: its manifest, and its segments, each of which is batches as the log has them followed by the
+ * shards of its key filters, if it has any, and a {@link RemoteIndex}. Every call blocks.
  *
  * @param directory the partition's directory in the store, ending with {@code /}
  */
@@ -107,27 +109,34 @@ public record StoredPartition(ObjectStore store, String directory) {
         store.delete(names.stream().map(name -> directory + name).toList());
     }
 
-    /** Uploads batches with their index, and reads the index back from the object's end. */
-    Indexed upload(SegmentName name, BatchRegion batches, RemoteIndex index) throws IOException {
+    /**
+     * Uploads batches with their index, and reads the index back from the object's end.
+     *
+     * @param shards opens the shards of the index's filters
+     */
+    Indexed upload(SegmentName name, BatchRegion batches, Supplier<InputStream> shards, RemoteIndex index)
+            throws IOException {
         byte[] encoded = RemoteCodec.encode(index);
+        long indexPosition = batches.sizeInBytes() + index.filterBytes();
         store.put(directory + name, new ObjectStore.Content() {
             @Override
             public long size() {
-                return (long) batches.sizeInBytes() + encoded.length;
+                return indexPosition + encoded.length;
             }
 
             @Override
             public InputStream open() {
-                return new SequenceInputStream(batches.open(), new ByteArrayInputStream(encoded));
+                return new SequenceInputStream(Collections.enumeration(
+                        List.of(batches.open(), shards.get(), new ByteArrayInputStream(encoded))));
             }
         });
-        if (!bytes(name, batches.sizeInBytes(), encoded.length).equals(ByteBuffer.wrap(encoded))) {
+        if (!bytes(name, indexPosition, encoded.length).equals(ByteBuffer.wrap(encoded))) {
             throw new IOException(directory + name + " has other bytes than were uploaded");
         }
         return indexed(name, batches.sizeInBytes(), encoded.length, index);
     }
 
-    /** Downloads a whole segment, and checks all its checksums. */
+    /** Downloads a whole segment, and checks the checksums of its batches and its index. */
     void verify(RemoteSegment segment) throws IOException {
         for (RemoteIndex.Chunk chunk : index(segment).chunks()) {
             read(segment, chunk, OutputStream.nullOutputStream());
@@ -137,7 +146,14 @@ public record StoredPartition(ObjectStore store, String directory) {
     private static Indexed indexed(SegmentName name, int recordBytes, int indexBytes, RemoteIndex index) {
         return new Indexed(
                 new RemoteSegment(
-                        name, name.baseOffset(), name.nextOffset(), recordBytes, indexBytes, index.maxTimestamp(), 0),
+                        name,
+                        name.baseOffset(),
+                        name.nextOffset(),
+                        recordBytes,
+                        (int) index.filterBytes(),
+                        indexBytes,
+                        index.maxTimestamp(),
+                        0),
                 index);
     }
 
@@ -154,19 +170,28 @@ public record StoredPartition(ObjectStore store, String directory) {
         }
         ByteBuffer encoded = bytes(name, size - indexBytes, (int) indexBytes);
         try {
-            return Optional.of(indexed(name, (int) (size - indexBytes), (int) indexBytes, RemoteCodec.index(encoded)));
+            RemoteIndex index = RemoteCodec.index(encoded);
+            long recordBytes = size - indexBytes - index.filterBytes();
+            return recordBytes < 0
+                    ? Optional.empty()
+                    : Optional.of(indexed(name, (int) recordBytes, (int) indexBytes, index));
         } catch (IOException damaged) {
             return Optional.empty();
         }
     }
 
     public RemoteIndex index(RemoteSegment segment) throws IOException {
-        ByteBuffer encoded = bytes(segment.name(), segment.recordBytes(), segment.indexBytes());
+        ByteBuffer encoded = bytes(segment.name(), segment.objectBytes() - segment.indexBytes(), segment.indexBytes());
         try {
             return RemoteCodec.index(encoded);
         } catch (IOException e) {
             throw explained("the index of " + directory + segment.name(), e);
         }
+    }
+
+    /** Downloads a shard of a key filter, which the caller checks. */
+    byte[] shard(RemoteSegment segment, long position, int length) throws IOException {
+        return bytes(segment.name(), position, length).array();
     }
 
     /** Downloads a chunk and checks it. The stream's content is of no use after a failure. */

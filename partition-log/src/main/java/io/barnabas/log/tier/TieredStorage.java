@@ -33,6 +33,7 @@ public final class TieredStorage implements AutoCloseable {
     private static final int UPLOAD_THREADS = 8;
     private static final int DOWNLOAD_THREADS = 16;
     private static final long INDEX_CACHE_BYTES = 16 << 20;
+    private static final long SHARD_CACHE_BYTES = 4 << 20;
 
     private final Supplier<Optional<RemoteStorageConfig>> config;
     private final Supplier<List<RemoteLog>> logs;
@@ -43,6 +44,8 @@ public final class TieredStorage implements AutoCloseable {
     private final ExecutorService downloads = pool("remote-download", DOWNLOAD_THREADS);
     private final DownloadCache<RemoteIndex> indexes =
             new DownloadCache<>(downloads, () -> INDEX_CACHE_BYTES, this::nowMs, index -> {});
+    private final DownloadCache<byte[]> shards =
+            new DownloadCache<>(downloads, () -> SHARD_CACHE_BYTES, this::nowMs, shard -> {});
     private final DownloadCache<ScratchSegment> chunks =
             new DownloadCache<>(downloads, this::cacheLimit, this::nowMs, TieredStorage::discard);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
@@ -96,6 +99,7 @@ public final class TieredStorage implements AutoCloseable {
 
     private void tick() {
         indexes.expire();
+        shards.expire();
         chunks.expire();
         config.get().ifPresent(this::tickLogs);
     }
@@ -162,6 +166,10 @@ public final class TieredStorage implements AutoCloseable {
         return indexes;
     }
 
+    DownloadCache<byte[]> shards() {
+        return shards;
+    }
+
     DownloadCache<ScratchSegment> chunks() {
         return chunks;
     }
@@ -203,7 +211,7 @@ public final class TieredStorage implements AutoCloseable {
                 unpacking);
     }
 
-    /** @throws IOException when a {@link #scratch} file of a compaction must not grow any more */
+    /** @throws IOException when a {@link #scratch} file of a compaction or an upload must not grow any more */
     void requireScratchSpace() throws IOException {
         if (emptiest(directories.get())
                 .filter(disk -> disk.stage() == SpaceStage.EXHAUSTED)

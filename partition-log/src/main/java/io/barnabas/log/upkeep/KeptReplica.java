@@ -5,11 +5,12 @@ import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.SegmentLog;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A replica as its upkeep sees it: retention, compaction, flushing, scrubbing and the index. */
+/** A replica as its upkeep sees it: retention, compaction, flushing, scrubbing, the index and key filters. */
 public interface KeptReplica {
 
     /** The replica's segments; empty when it does not run or has failed. */
@@ -38,6 +39,9 @@ public interface KeptReplica {
 
     /** The log as the cleaner sees it; empty when the replica does not run or has failed. */
     Optional<CleanableLog> cleanable();
+
+    /** Builds one key filter, or deletes all if the topic has none any more. Returns whether it built one. */
+    boolean updateFilters() throws IOException;
 
     /** The directory of the replica's files; empty when its disk is offline. */
     Optional<Path> directory();

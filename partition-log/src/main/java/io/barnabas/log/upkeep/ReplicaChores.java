@@ -23,7 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the periodic work for all replicas of a node: retention, compaction, flushing, scrubbing, and restoring the indexes.
+ * Runs the periodic work for all replicas of a node: retention, compaction, flushing, scrubbing, restoring the indexes,
+ * and building key filters.
  */
 public final class ReplicaChores implements AutoCloseable {
 
@@ -42,6 +43,7 @@ public final class ReplicaChores implements AutoCloseable {
     private final CleanerThread cleaner;
     private final IndexRebuild indexRebuild;
     private final Scrubber scrubber;
+    private final FilterBuilding filters;
     private final Supplier<? extends List<? extends KeptReplica>> toRetain;
     private long retainedEarlyNs = System.nanoTime();
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
@@ -74,6 +76,7 @@ public final class ReplicaChores implements AutoCloseable {
                 new CleanerThread(pace.cleaner(), unpacking, () -> cleanable(toClean.get()), System::currentTimeMillis);
         this.indexRebuild = new IndexRebuild(worklists.newList(), pace.indexBytesPerSecond());
         this.scrubber = new Scrubber(worklists.newList(), pace.scrub());
+        this.filters = new FilterBuilding(worklists.newList());
         this.toRetain = worklists.newList();
     }
 
@@ -82,6 +85,7 @@ public final class ReplicaChores implements AutoCloseable {
         cleaner.start();
         indexRebuild.start();
         scrubber.start();
+        filters.start();
         if (pace.flushMode() == FlushMode.ASYNC) {
             flushWhenDue(worklists.newList(), 0);
         }
@@ -165,6 +169,7 @@ public final class ReplicaChores implements AutoCloseable {
     public void close() {
         indexRebuild.close();
         scrubber.close();
+        filters.close();
         cleaner.close();
         timer.shutdownNow();
     }

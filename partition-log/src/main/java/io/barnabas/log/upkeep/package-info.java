@@ -1,6 +1,6 @@
 /**
- * Periodic work for replicas: retention deletes old records, scrubbing reads data again to find damage, and missing index
- * entries are restored.
+ * Periodic work for replicas: retention deletes old records, scrubbing reads data again to find damage, missing index
+ * entries are restored, and key filters are built.
  */
 @NullMarked
 package io.barnabas.log.upkeep;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A log that a test owns; changes of its files are made under its lock. */
-final class OwnedLog implements CleanableLog {
+public final class OwnedLog implements CleanableLog {
 
     private final SegmentLog segments;
     private final LogConfig config;
@@ -17,7 +17,7 @@ final class OwnedLog implements CleanableLog {
     private final Map<Long, Long> lastOffsets;
     private volatile String failure;
 
-    OwnedLog(SegmentLog segments, LogConfig config, long finalTo, Map<Long, Long> lastOffsets) {
+    public OwnedLog(SegmentLog segments, LogConfig config, long finalTo, Map<Long, Long> lastOffsets) {
         this.segments = segments;
         this.config = config;
         this.finalTo = finalTo;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.barnabas.log.filter.FilterFile;
 import io.barnabas.log.index.IndexEntry;
 import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.inspect.KnownLog.Place;
@@ -44,6 +45,17 @@ class LogVerifierTest {
         assertThat(summary.batches()).isEqualTo(KnownLog.BATCHES);
         assertThat(summary.segments()).isEqualTo(log.files().size());
         assertThat(summary.withIndex()).isTrue();
+    }
+
+    @Test
+    void aDamagedFilterFileIsOnlyANote() throws Exception {
+        KnownLog log = new KnownLog(directory, CompressionType.NONE);
+        Files.write(FilterFile.of(log.files().getFirst()), new byte[100]);
+
+        assertThat(log.verify()).singleElement().satisfies(finding -> {
+            assertThat(finding.severity()).isEqualTo(Finding.Severity.NOTE);
+            assertThat(finding.toString()).contains("key filter is damaged");
+        });
     }
 
     @Test

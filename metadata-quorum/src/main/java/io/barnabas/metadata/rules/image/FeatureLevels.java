@@ -58,6 +58,8 @@ public final class FeatureLevels {
         OFFSETS_TOPIC(7, "the topic __consumer_offsets"),
         /** A command that changes a topic with {@code delay.enable} also changes its schedule topic. */
         DELAYED_DELIVERY(8, "delayed delivery"),
+        /** Remote segments may have key filters before their index, which earlier releases would not find then. */
+        KEY_FILTERS(8, "key filters"),
         /** The metadata has links, and their mirror topics. */
         LINKS(8, "links that mirror another cluster");
 

@@ -208,6 +208,10 @@ public final class TopicConfigs {
             TOPIC.add("remote.log.delete.on.disable", bool(), false, """
             Whether remote.storage.enable may be switched off, which gives up the records that have left the disks.""");
 
+    private static final Setting<Boolean> KEY_FILTER_ENABLE = TOPIC.add("key.filter.enable", bool(), false, """
+            Whether segments get filters of their keys and headers, so that a search reads only the parts that may match.
+            They take about 2.5 bytes for each key and header, and are built from feature level 8 on.""");
+
     static {
         String flush = NO_EFFECT + "log.flush of the node says when records are on disk.";
         TOPIC.add("flush.messages", longInteger(1), Long.MAX_VALUE, flush);
@@ -401,7 +405,8 @@ public final class TopicConfigs {
                 new LogConfig.Segments(
                         internalSegmentBytes > 0 ? internalSegmentBytes : SEGMENT_BYTES.in(overrides, node),
                         SEGMENT_MS.in(overrides, node),
-                        INDEX_INTERVAL_BYTES.in(overrides, node)),
+                        INDEX_INTERVAL_BYTES.in(overrides, node),
+                        KEY_FILTER_ENABLE.in(overrides)),
                 new LogConfig.Retention(
                         policies.contains("delete"),
                         RETENTION_MS.in(overrides, node),

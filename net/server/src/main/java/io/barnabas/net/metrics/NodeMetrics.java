@@ -89,6 +89,7 @@ public final class NodeMetrics implements MultiCollector {
         partitions(view, all);
         quorum(view, all);
         directories(all);
+        all.addAll(KeyFilterMetrics.of(broker.partitions().replicas()));
         all.addAll(StorageMetrics.of(broker, byPartition));
         Family clients =
                 new Family("kafka_server_socket_server_metrics_connection_count", "Connections of clients", "listener");
@@ -236,7 +237,7 @@ public final class NodeMetrics implements MultiCollector {
                 led,
                 "kafka_log_log_size",
                 "Bytes in the leader's segment files",
-                one -> one.replica().status().sizeInBytes());
+                one -> one.replica().status().segmentBytes());
     }
 
     private static void add(

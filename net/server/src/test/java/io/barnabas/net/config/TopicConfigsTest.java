@@ -59,6 +59,7 @@ class TopicConfigsTest {
                         "local.retention.bytes=-2",
                         "remote.log.copy.disable=false",
                         "remote.log.delete.on.disable=false",
+                        "key.filter.enable=false",
                         "flush.messages=9223372036854775807",
                         "flush.ms=9223372036854775807",
                         "unclean.leader.election.enable=false",

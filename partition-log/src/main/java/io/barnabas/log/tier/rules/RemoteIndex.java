@@ -1,6 +1,7 @@
 package io.barnabas.log.tier.rules;
 
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.filter.KeyFilter;
 import io.barnabas.log.rules.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,15 +22,36 @@ import java.util.zip.CRC32C;
  * @param epochs the leader epochs of its batches
  * @param producers the last batch of each idempotent producer in it
  * @param records the number of its records
+ * @param filters the headers of its key filters, in order; their shards are stored in that order before the index
  */
 public record RemoteIndex(
         List<Chunk> chunks,
         List<AbortedTransaction> aborted,
         List<EpochStart> epochs,
         List<Producer> producers,
-        long records) {
+        long records,
+        List<KeyFilter> filters) {
     /** A chunk ends with the batch that makes it this large. */
     public static final int CHUNK_BYTES = 4 << 20;
+
+    /** Creates the index of a segment without key filters. */
+    public RemoteIndex(
+            List<Chunk> chunks,
+            List<AbortedTransaction> aborted,
+            List<EpochStart> epochs,
+            List<Producer> producers,
+            long records) {
+        this(chunks, aborted, epochs, producers, records, List.of());
+    }
+
+    public RemoteIndex with(List<KeyFilter> keyFilters) {
+        return new RemoteIndex(chunks, aborted, epochs, producers, records, keyFilters);
+    }
+
+    /** The size of the shards of all filters. */
+    public long filterBytes() {
+        return filters.stream().mapToLong(KeyFilter::sizeInBytes).sum();
+    }
 
     /**
      * A run of whole batches.

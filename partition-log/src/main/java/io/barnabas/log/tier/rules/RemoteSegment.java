@@ -8,7 +8,8 @@ import io.barnabas.log.rules.SegmentFacts;
  * @param fromOffset the first offset that is read from this object
  * @param toOffset the offset after the last one; the two are those of the name unless the manifest was repaired or truncated
  * @param recordBytes bytes of the batches, with which the object begins
- * @param indexBytes bytes of the {@link RemoteIndex} that follows them
+ * @param filterBytes bytes of the shards of its key filters, which follow the batches
+ * @param indexBytes bytes of the {@link RemoteIndex}, with which the object ends
  * @param maxTimestamp the largest timestamp of its records, -1 when there is none
  * @param expiredMs when its records left the log, 0 while they are in it
  */
@@ -17,9 +18,22 @@ public record RemoteSegment(
         long fromOffset,
         long toOffset,
         int recordBytes,
+        int filterBytes,
         int indexBytes,
         long maxTimestamp,
         long expiredMs) {
+    /** Describes a segment without key filters. */
+    public RemoteSegment(
+            SegmentName name,
+            long fromOffset,
+            long toOffset,
+            int recordBytes,
+            int indexBytes,
+            long maxTimestamp,
+            long expiredMs) {
+        this(name, fromOffset, toOffset, recordBytes, 0, indexBytes, maxTimestamp, expiredMs);
+    }
+
     /** Returns this segment for a part of its offsets. */
     public RemoteSegment within(long from, long to) {
         return new RemoteSegment(
@@ -27,6 +41,7 @@ public record RemoteSegment(
                 Math.max(from, fromOffset),
                 Math.min(to, toOffset),
                 recordBytes,
+                filterBytes,
                 indexBytes,
                 maxTimestamp,
                 expiredMs);
@@ -34,11 +49,11 @@ public record RemoteSegment(
 
     /** The size of the whole object. */
     public long objectBytes() {
-        return (long) recordBytes + indexBytes;
+        return (long) recordBytes + filterBytes + indexBytes;
     }
 
     RemoteSegment expiredAt(long nowMs) {
-        return new RemoteSegment(name, fromOffset, toOffset, recordBytes, indexBytes, maxTimestamp, nowMs);
+        return new RemoteSegment(name, fromOffset, toOffset, recordBytes, filterBytes, indexBytes, maxTimestamp, nowMs);
     }
 
     /** The facts by which retention and compaction decide. */

@@ -109,7 +109,7 @@ record CheckedManifest(
         Optional<String> defect(RemoteSegment segment) throws IOException {
             ObjectStore.Listed object = objects.get(segment.name());
             String key = stored.directory() + segment.name();
-            long size = (long) segment.recordBytes() + segment.indexBytes();
+            long size = segment.objectBytes();
             if (object == null) {
                 return Optional.of(key + " is missing");
             } else if (object.size() != size) {

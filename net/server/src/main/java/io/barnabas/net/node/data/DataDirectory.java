@@ -256,7 +256,8 @@ public final class DataDirectory implements AutoCloseable {
                 has(Feature.RECOVERY_POINTS),
                 () -> has(Feature.JOURNAL),
                 () -> has(Feature.ROUND_FRAMES),
-                () -> has(Feature.FILES_ON_FIRST_WRITE));
+                () -> has(Feature.FILES_ON_FIRST_WRITE),
+                () -> has(Feature.KEY_FILTERS));
     }
 
     private boolean has(Feature feature) {

@@ -1,0 +1,77 @@
+package io.barnabas.log.upkeep;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Builds the key filters of a node's replicas on a thread of its own. Replicas take turns, one filter each. The thread rests as
+ * long as it has worked, so it takes at most half of one processor, and half of the time of a disk.
+ */
+final class FilterBuilding implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FilterBuilding.class);
+    private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Supplier<? extends Collection<? extends KeptReplica>> replicas;
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final Map<KeptReplica, Long> failedAtNs = new HashMap<>();
+
+    FilterBuilding(Supplier<? extends Collection<? extends KeptReplica>> replicas) {
+        this.replicas = replicas;
+    }
+
+    void start() {
+        Thread.ofPlatform()
+                .name("log-key-filters")
+                .daemon()
+                .priority(Thread.MIN_PRIORITY)
+                .start(this::run);
+    }
+
+    private void run() {
+        Set<KeptReplica> busy = new LinkedHashSet<>();
+        while (!waits(busy.isEmpty() ? IDLE_NS : 0)) {
+            busy.addAll(replicas.get());
+            failedAtNs.values().removeIf(atNs -> System.nanoTime() - atNs >= RETRY_NS);
+            busy.removeIf(replica -> closing.getCount() == 0 || failedAtNs.containsKey(replica) || !step(replica));
+        }
+    }
+
+    /** Returns whether a filter was built. */
+    private boolean step(KeptReplica replica) {
+        long begunNs = System.nanoTime();
+        try {
+            return replica.updateFilters() && !waits(System.nanoTime() - begunNs);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("{}: building a key filter failed, and is tried again in a minute", replica, e);
+            failedAtNs.put(replica, System.nanoTime());
+            return false;
+        }
+    }
+
+    /** Waits; returns whether the host is closing. */
+    private boolean waits(long nanos) {
+        try {
+            return closing.await(nanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
+    }
+
+    /** Ends the thread after the filter that is being built. */
+    @Override
+    public void close() {
+        closing.countDown();
+    }
+}
