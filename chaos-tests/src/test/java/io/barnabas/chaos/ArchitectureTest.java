@@ -30,7 +30,7 @@ class ArchitectureTest {
             assembly    | node            | node.data node.settings node.rules api http metrics health backup schema
                         |                 | share transaction kafka storage config client telemetry security.access
                         |                 | security.login security.quota proto raft tls (root) node.recovery balance offsets
-                        |                 | link.report link delay
+                        |                 | link.report link delay find
                         | node.container  | node.data node.settings text
                         | node.recovery   | node.data node.settings health kafka config client security.access raft (root) topic
                         | node.data       | node.settings config raft (root)
@@ -41,13 +41,15 @@ class ArchitectureTest {
                         |                 | delay.intake
                         | http            | metrics health schema share topic kafka config client manual telemetry
                         |                 | security.access security.login text proto tls (root) schema.rules
-                        |                 | schema.format balance link.status link.message link.failover
+                        |                 | schema.format balance link.status link.message link.failover find
             services    | metrics         | health balance kafka config client security.access tls link.status link.report
                         | balance         | kafka config client text (root)
                         | health          | backup kafka config client security.access text link.status link.report
                         | backup          | kafka storage config client security.access (root)
                         | delay           | topic kafka config client delay.header (root)
                         | delay.intake    | schema kafka config delay.header text
+                        | find            | schema kafka client security.access security.login security.quota text (root)
+                        |                 | schema.rules schema.format
                         | schema          | topic kafka mirror config security.access (root) schema.cache schema.rules
                         |                 | schema.format
                         | share           | topic kafka config

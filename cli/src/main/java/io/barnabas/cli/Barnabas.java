@@ -21,6 +21,8 @@ import io.barnabas.cli.partition.PartitionCommand;
 import io.barnabas.cli.partition.PartitionTailCommand;
 import io.barnabas.cli.quorum.QuorumCommand;
 import io.barnabas.cli.records.ConsumeCommand;
+import io.barnabas.cli.records.FindCommand;
+import io.barnabas.cli.records.GetCommand;
 import io.barnabas.cli.records.ProduceCommand;
 import io.barnabas.cli.records.TakeCommand;
 import io.barnabas.cli.restore.RestoreCommand;
@@ -98,6 +100,8 @@ public final class Barnabas implements Callable<Integer> {
             PartitionTailCommand.class,
             ConsumeCommand.class,
             TakeCommand.class,
+            FindCommand.class,
+            GetCommand.class,
             SchemaCommand.class,
             GroupCommand.class,
             TransactionCommand.class,

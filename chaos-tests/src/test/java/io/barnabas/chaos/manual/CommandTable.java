@@ -50,6 +50,8 @@ final class CommandTable {
             STREAMS  | consume                | orders --group one --from beginning --max 1 | "offset":0
             STREAMS  | topic consume          | orders --group two --from beginning --max 1 | "offset":0
             STREAMS  | take                   | orders --group workers --max 1           | "offset":0
+            STREAMS  | find                   | paid 4711                                | "value":"open"
+            STREAMS  | get                    | paid 4711                                | "value":"open"
             SHOWS    | schema list            | --prefix none                            | []
             SHOWS    | schema get             | orders-value                             | "version":2
             SHOWS    | schema describe        | orders-value                             | "version":1
@@ -129,6 +131,7 @@ final class CommandTable {
             REPORTS  | quorum bootstrap, quorum join-token, follow, restore, chaos run, chaos replay
             REPORTS  | link create
             REPORTS  | chaos standby
+            REPORTS  | bench find
             REPORTS  | bench produce, bench consume, bench end-to-end, bench failover, bench move, bench partitions
             REPORTS  | bench transactions, bench streams, bench queue, bench mixed, bench limit, bench compare
             REPORTS  | bench commits, bench rebalance, bench coordinator, bench link, bench delayed

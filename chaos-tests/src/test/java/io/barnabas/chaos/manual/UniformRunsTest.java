@@ -72,6 +72,7 @@ class UniformRunsTest {
                         "group.consumer.heartbeat.interval.ms", "200",
                         "group.share.heartbeat.interval.ms", "200"));
         Files.writeString(directory.resolve("lines"), "a\nb\nc\n");
+        Files.writeString(directory.resolve("keyed"), "4711:open\n");
         Files.writeString(directory.resolve("int.avsc"), "\"int\"");
         Files.writeString(directory.resolve("long.avsc"), "\"long\"");
         Files.writeString(directory.resolve("orders.yaml"), "topics:\n  orders:\n    partitions: 2\n...\n");
@@ -82,6 +83,7 @@ class UniformRunsTest {
         topic create dlq.workers --config errors.deadletterqueue.group.enable=true
         config set nodes log.retention.ms=30d
         produce orders DIR/lines --partition 0
+        produce paid DIR/keyed --key-separator : --partition 1
         group reset-offsets billing --topic orders:0 --to-offset 1
         group reset-offsets workers --share --topic orders --to-earliest
         config set group:workers errors.deadletterqueue.topic.name=dlq.workers

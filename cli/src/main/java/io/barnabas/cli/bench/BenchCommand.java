@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
             BenchTransactionsCommand.class,
             BenchStreamsCommand.class,
             BenchQueueCommand.class,
+            BenchFindCommand.class,
             BenchLimitCommand.class,
             BenchCompareCommand.class,
             BenchLinkCommand.class,

@@ -28,6 +28,15 @@ public final class Printing {
         namesTopics = isWanted;
     }
 
+    /** Prints only the value of a record, unless the options ask for a format or for JSON. */
+    void printValue(PrintWriter out, ConsumerRecord<byte[], byte[]> record, Decoder decoder) {
+        if (format == null && !output.isJson()) {
+            new RecordFormat.Converter().convert("%s\n").print(out, record, decoder.shown(record.topic(), record));
+        } else {
+            print(out, record, decoder);
+        }
+    }
+
     public void print(PrintWriter out, ConsumerRecord<byte[], byte[]> record, Decoder decoder) {
         DecodedRecord decoded = decoder.shown(record.topic(), record);
         if (format != null) {

@@ -90,6 +90,7 @@ public final class Router implements Front {
                         Map.entry(ClientsPage.PATH, new ClientsPage(broker.reports(), control)),
                         Map.entry(ListenersPage.PATH, new ListenersPage(broker, logins)),
                         Map.entry(RecordsPage.PATH, new RecordsPage(broker, control, unpacking, schemas)),
+                        Map.entry(FindPage.PATH, new FindPage(broker, control, schemas)),
                         Map.entry(SchemaChangesPage.PATH, new SchemaChangesPage(schemas, control)),
                         Map.entry(StoragePage.PATH, new StoragePage(broker, control)),
                         Map.entry(BalancePage.PATH, new BalancePage(broker)),

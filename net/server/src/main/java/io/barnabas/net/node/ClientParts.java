@@ -47,7 +47,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
 
 /**
@@ -159,7 +159,7 @@ final class ClientParts {
     List<KafkaListener> listeners(
             ReplicaLinks links,
             NodeBroker broker,
-            Function<Executor, ApiTable> table,
+            BiFunction<Executor, ClientQuotas, ApiTable> table,
             AccessControl access,
             CompletableFuture<PeerRequests.Answers> peers,
             FileNeeds files,
@@ -172,10 +172,10 @@ final class ClientParts {
         KafkaEventLoops loops = new KafkaEventLoops(
                 links.eventLoops().stream().limit(config.sockets().threads()).toList());
         stopSteps.add("the event loops", loops::close);
-        ApiTable apis = table.apply(loops.logins());
+        ClientQuotas quotas = ClientSecurity.quotas(config, broker.quorum(), settings);
+        ApiTable apis = table.apply(loops.logins(), quotas);
         peers.complete(new PeerRequests.Answers(apis, loops, context.memory().clients(), access));
         Mechanisms mechanisms = ClientSecurity.mechanisms(config, broker.quorum());
-        ClientQuotas quotas = ClientSecurity.quotas(config, broker.quorum(), settings);
         List<KafkaListener> listeners = new ArrayList<>();
         for (ProtectedListener listener : config.listeners()) {
             ListenerSecurity security = new ListenerSecurity(

@@ -80,6 +80,7 @@ import io.barnabas.net.api.transaction.ListTransactionsHandler;
 import io.barnabas.net.api.transaction.WriteTxnMarkersHandler;
 import io.barnabas.net.balance.BalanceRequests;
 import io.barnabas.net.balance.Balancer;
+import io.barnabas.net.find.FindRequests;
 import io.barnabas.net.kafka.Api;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.ApiTable;
@@ -89,6 +90,7 @@ import io.barnabas.net.link.LinkRequests;
 import io.barnabas.net.link.LinkService;
 import io.barnabas.net.schema.SchemaRegistry;
 import io.barnabas.net.schema.SchemaValidation;
+import io.barnabas.net.security.quota.ClientQuotas;
 import io.barnabas.net.share.ShareSessions;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,9 +131,12 @@ public final class KafkaApis {
      * @param logins threads that check passwords
      */
     public static ApiTable of(Broker broker, Executor logins) {
+        DecompressionBudget unpacking = DecompressionBudget.alone();
+        SchemaRegistry schemas = new SchemaRegistry(broker, unpacking);
         return of(
                 broker,
-                new SchemaRegistry(broker, DecompressionBudget.alone()),
+                schemas,
+                new FindRequests(broker, schemas, unpacking, ClientQuotas.NONE),
                 new Balancer(broker),
                 new LinkService(broker),
                 logins);
@@ -139,7 +144,12 @@ public final class KafkaApis {
 
     /** Returns the same APIs with the registry that the node serves over HTTP, and the services that it runs. */
     static ApiTable of(
-            Broker broker, SchemaRegistry schemas, Balancer balancer, LinkService linkService, Executor logins) {
+            Broker broker,
+            SchemaRegistry schemas,
+            FindRequests finds,
+            Balancer balancer,
+            LinkService linkService,
+            Executor logins) {
         LinkRequests links = new LinkRequests(broker, linkService);
         BalanceRequests balancing = new BalanceRequests(broker, balancer);
         MetadataHandler metadata = new MetadataHandler(broker);
@@ -317,7 +327,12 @@ public final class KafkaApis {
                         1,
                         Gate.cluster(Operation.CLUSTER_ACTION),
                         new EndQuorumEpochHandler(broker)),
-                longApi(ApiKeys.DESCRIBE_PRODUCERS, 0, 0, Gate.open(), new DescribeProducersHandler(broker)),
+                longApi(
+                        ApiKeys.DESCRIBE_PRODUCERS,
+                        0,
+                        0,
+                        Gate.open(),
+                        finds.before(new DescribeProducersHandler(broker))),
                 api(ApiKeys.UPDATE_FEATURES, 0, 2, Gate.cluster(Operation.ALTER), new UpdateFeaturesHandler(broker))));
         served.addAll(ofSecurity(broker));
         served.addAll(ofShareGroups(broker));

@@ -12,6 +12,7 @@ import io.barnabas.net.balance.Balancer;
 import io.barnabas.net.config.LostTopic;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.delay.Schedulers;
+import io.barnabas.net.find.FindRequests;
 import io.barnabas.net.http.Router;
 import io.barnabas.net.kafka.KafkaListener;
 import io.barnabas.net.kafka.PeerRequests;
@@ -133,7 +134,13 @@ final class NodeStartup {
         List<KafkaListener> listeners = clients.listeners(
                 links,
                 broker,
-                logins -> KafkaApis.of(broker, schemas, balancer, linkService, logins),
+                (logins, quotas) -> KafkaApis.of(
+                        broker,
+                        schemas,
+                        new FindRequests(broker, schemas, unpacking, quotas),
+                        balancer,
+                        linkService,
+                        logins),
                 access,
                 answers,
                 files,

@@ -43,6 +43,12 @@ public final class Words {
         return duration.toMinutes() > 1 ? count(duration.toMinutes(), "minute") : count(duration.toSeconds(), "second");
     }
 
+    /** Returns {@code partition 2} or {@code partitions 0, 1}, with the first few numbers of a long list. */
+    public static String partitions(List<Integer> numbers) {
+        return thing(numbers.size(), "partition") + " "
+                + some(numbers.stream().map(String::valueOf).toList());
+    }
+
     /** Returns the first few names, and how many more there are. */
     public static String some(List<String> names) {
         String first = String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size())));

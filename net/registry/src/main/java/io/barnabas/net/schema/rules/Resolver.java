@@ -65,6 +65,19 @@ public final class Resolver {
                                 "Subject '" + subject + "' has no version " + version.getAsInt() + ".")));
     }
 
+    /**
+     * Returns all versions of a subject that records may have been written with, including deleted ones; the oldest first.
+     *
+     * @throws RegistryException when one is invalid, or the subject exists and the user may not read it
+     */
+    public List<Resolved> resolveAll(Subject subject, Rights rights) {
+        List<RegisteredSchema> versions = schemas.versions(subject);
+        if (!versions.isEmpty()) {
+            new Permissions(rights, schemas).require(Rights.Action.DESCRIBE, subject);
+        }
+        return versions.stream().map(this::resolved).toList();
+    }
+
     private Resolved resolved(RegisteredSchema found) {
         ParsedSchema parsed = parse(found);
         return new Resolved(

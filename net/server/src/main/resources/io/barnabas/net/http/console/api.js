@@ -207,8 +207,8 @@ export async function offsets(known, topics, timestamp) {
 }
 
 /** Lines of JSON as they come, until the end or until the signal stops it. */
-export async function records(query, signal, each) {
-  const response = await ask(`api/v1/records?${new URLSearchParams(query)}`, { signal })
+export async function records(query, signal, each, page = 'records') {
+  const response = await ask(`api/v1/${page}?${new URLSearchParams(query)}`, { signal })
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader()
   let rest = ''
   for (;;) {

@@ -1,5 +1,6 @@
 import { html, useEffect, useRef, useState } from './vendor/preact-htm.js'
 import { cluster, kafka, offsets, records } from './api.js'
+import { FindCommand, FindFields, FindProblems, findQuery, FindSummary } from './find.js'
 import { Command, count, duration, Failure, Field, number, operands, option, pretty, time, TimeField, useAnswer } from './parts.js'
 import { SchemaLink, useSubjects } from './schemas.js'
 import { headersOf, misfitOf, Send, SendAll } from './send.js'
@@ -26,24 +27,29 @@ export function Records({ topic, query, at, refresh }) {
   const stop = useRef(() => {})
   const key = JSON.stringify([topic, criteria])
   const subjects = useSubjects(topic)
+  const isFind = criteria.from === 'key'
+  const search = isFind ? findQuery(topic, criteria) : undefined
 
   useEffect(() => {
     setFound([])
     setOpen(undefined)
   }, [key])
   useEffect(() => {
+    if (isFind && !search) return setState({ running: false, scanned: 0 })
     const abort = new AbortController()
     let retry
     let isFirst = true
     stop.current = () => abort.abort()
     setState(before => ({ running: true, scanned: 0, error: before.error }))
-    const asked = { ...criteria, topic }
+    const asked = search ?? { ...criteria, topic }
     if (asked.follow) asked.limit = 100000
     // What comes late, after another question, is not shown.
     const set = change => abort.signal.aborted || setState(change)
     records(asked, abort.signal, lines => {
       const progress = lines.filter(line => 'scanned' in line).pop()
       if (progress) set(before => ({ ...before, scanned: progress.scanned, error: undefined }))
+      const summary = lines.find(line => 'complete' in line)
+      if (summary) set(before => ({ ...before, summary, error: undefined }))
       const unread = lines.filter(line => 'unread' in line).pop()
       if (unread) set(before => ({ ...before, unread: Object.values(unread.unread) }))
       const more = lines.filter(line => 'offset' in line)
@@ -51,7 +57,7 @@ export function Records({ topic, query, at, refresh }) {
       const isAgain = isFirst && turn > 0 && !asked.follow
       isFirst = false
       setFound(before => (asked.follow ? [...more.reverse(), ...before] : isAgain ? more : [...before, ...more]).slice(0, SHOWN))
-    })
+    }, isFind ? 'find' : 'records')
       .then(() => set(before => ({ ...before, running: false })))
       .catch(error => {
         set(before => ({ ...before, running: false, error }))
@@ -63,7 +69,7 @@ export function Records({ topic, query, at, refresh }) {
   const go = change => {
     // The address may have gone on since this was drawn.
     const now = Object.fromEntries(new URLSearchParams(location.hash.split('?')[1]))
-    const next = Object.entries({ ...now, ...change }).filter(([, value]) => value !== '' && value !== undefined)
+    const next = Object.entries({ ...now, continue: undefined, ...change }).filter(([, value]) => value !== '' && value !== undefined)
     location.hash = `${at}?${new URLSearchParams(next)}`
   }
   const halt = () => {
@@ -76,7 +82,7 @@ export function Records({ topic, query, at, refresh }) {
   }
   const field = (name, label, example, type = 'search') => html`<${Field} label=${label} type=${type} placeholder=${example}
     value=${criteria[name]} onSet=${text => go({ [name]: text })} />`
-  const columns = (criteria.columns || '').split(',').map(name => name.trim()).filter(name => name)
+  const columns = (!isFind && criteria.columns || '').split(',').map(name => name.trim()).filter(name => name)
   const isOffset = /^\d+$/.test(criteria.from)
   const isTime = criteria.from.startsWith('time:')
   // One stop for the Tab key; the arrows go on from there.
@@ -87,19 +93,22 @@ export function Records({ topic, query, at, refresh }) {
         onSet=${where => go({
           newest: { from: 'newest', follow: undefined },
           oldest: { from: 'oldest', follow: undefined },
+          key: { from: 'key', follow: undefined },
           end: { from: 'end', follow: '1' },
           offset: { from: '0', follow: undefined },
           time: { from: `time:${Date.now() - 3600000}`, follow: undefined }
         }[where])}>
         <option value="newest">Newest first</option><option value="oldest">From the beginning</option>
         <option value="offset">From an offset</option><option value="time">From a time</option><option value="end">As they come</option>
+        <option value="key">Find by key</option>
       </>
       ${isOffset && field('from', 'Offset', '0', 'number')}
       ${isTime && html`<${TimeField} label="Time (UTC)" value=${Number(criteria.from.slice(5))} onSet=${ms => go({ from: `time:${ms}` })} />`}
-      ${field('contains', 'Holds this text', 'anywhere')}
-      ${field('where', 'Field of JSON', 'city=Rome')}
-      ${field('columns', 'Fields as columns', 'city,order')}
-      ${field('partition', 'Partition', 'all', 'number')}
+      ${isFind ? html`<${FindFields} criteria=${criteria} go=${go} />` : html`
+        ${field('contains', 'Holds this text', 'anywhere')}
+        ${field('where', 'Field of JSON', 'city=Rome')}
+        ${field('columns', 'Fields as columns', 'city,order')}
+        ${field('partition', 'Partition', 'all', 'number')}`}
       ${!criteria.follow && html`<${Field} of="select" label="How many" value=${criteria.limit} onSet=${limit => go({ limit })}>
         ${[...new Set(['50', '200', '1000', criteria.limit])].map(limit => html`<option value=${limit}>${limit} records</option>`)}</>`}
       ${state.running && html`<button onClick=${halt}>Stop</button>`}
@@ -107,6 +116,7 @@ export function Records({ topic, query, at, refresh }) {
     <${Failure} error=${state.error} isAgain />
     ${state.unread && state.unread.length > 0 && html`<div class="state warn" role="status">${state.unread[0]}.
       ${' '}${count(state.unread.length, 'partition is', 'partitions are')} missing here.</div>`}
+    <${FindProblems} summary=${state.summary} />
     <div class="card scroll">
       ${found.length > 0 && html`<table role="treegrid" aria-label="Records"><thead><tr><th>Time (UTC)</th><th>Partition</th><th class="right">Offset</th><th>Key</th>${columns.map(name => html`<th>${name}</th>`)}<th>Value</th></tr></thead>
         <tbody>${found.map(record => {
@@ -116,13 +126,14 @@ export function Records({ topic, query, at, refresh }) {
         })}</tbody></table>`}
       ${found.length === 0 && !state.error && (state.running
         ? html`<p class="soft waits">${criteria.follow ? 'Waiting for records …' : 'Looking …'}</p>`
-        : html`<${Nothing} topic=${topic} scanned=${state.scanned} />`)}
-      <p class="soft">${number(found.length)} shown, ${number(state.scanned)} looked at${state.running ? ' so far' : ''}
-        ${!criteria.follow && html` · <a download=${`${topic}.jsonl`} href=${all(topic, criteria)}>Export all, for “barnabas produce --records”</a>`}</p>
+        : isFind ? !search && html`<p class="soft">Enter a key or a header.</p>` : html`<${Nothing} topic=${topic} scanned=${state.scanned} />`)}
+      ${isFind ? html`<${FindSummary} shown=${found.length} summary=${state.summary} go=${go} />` : html`<p class="soft">${number(found.length)} shown, ${number(state.scanned)} looked at${state.running ? ' so far' : ''}
+        ${!criteria.follow && html` · <a download=${`${topic}.jsonl`} href=${all(topic, criteria)}>Export all, for “barnabas produce --records”</a>`}</p>`}
     </div>
     <div class="row"><${Send} topic=${topic} label="Send a record" onSent=${showSent} />
-      ${found.length > 0 && !criteria.follow && html`<${SendAll} records=${criteria.from === 'newest' ? [...found].reverse() : found} />`}</div>
-    <${Command} words=${['partition', 'tail', ...operands(criteria.partition ? `${topic}:${criteria.partition}` : topic), ...inWords(criteria)]} />`
+      ${found.length > 0 && !criteria.follow && html`<${SendAll} records=${criteria.from === 'newest' || isFind ? [...found].reverse() : found} />`}</div>
+    ${isFind ? search && html`<${FindCommand} query=${search} />`
+      : html`<${Command} words=${['partition', 'tail', ...operands(criteria.partition ? `${topic}:${criteria.partition}` : topic), ...inWords(criteria)]} />`}`
 }
 
 /** Everything that the query finds, in the order in which it can be written again. */

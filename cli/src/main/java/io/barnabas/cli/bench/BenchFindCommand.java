@@ -1,0 +1,59 @@
+package io.barnabas.cli.bench;
+
+import io.barnabas.cli.bench.load.FindBench;
+import io.barnabas.cli.shared.ClusterClient;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Measures searches by key. */
+@Command(
+        name = "find",
+        description = {
+            "Fill a topic that has key filters, and time searches for rare keys beside a full scan. Only for Barnabas.",
+            "Also measure the latency of a producer, alone and during full scans."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {"", "Examples:", "  barnabas bench find --gigabytes 10"})
+final class BenchFindCommand implements Runnable {
+
+    private static final int MIN_RECORD_BYTES = 16;
+    private static final int MAX_RECORD_BYTES = 100_000;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private BenchReport report;
+
+    @Option(names = "--gigabytes", defaultValue = "1", description = "The topic's size (default: ${DEFAULT-VALUE}).")
+    private double gigabytes;
+
+    @Option(names = "--partitions", defaultValue = "4", description = "How many (default: ${DEFAULT-VALUE}).")
+    private int partitions;
+
+    @Option(
+            names = "--record-size",
+            paramLabel = "BYTES",
+            defaultValue = "1000",
+            description = "The size of each value (default: ${DEFAULT-VALUE}).")
+    private int recordSize;
+
+    @Override
+    public void run() {
+        if (gigabytes < 0.01 || partitions < 1 || recordSize < MIN_RECORD_BYTES || recordSize > MAX_RECORD_BYTES) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--gigabytes takes 0.01 or more, --partitions 1 or more, and --record-size " + MIN_RECORD_BYTES
+                            + " to " + MAX_RECORD_BYTES);
+        }
+        FindBench bench = new FindBench(cluster, (long) (gigabytes * 1e9 / recordSize), recordSize, partitions);
+        report.tell(spec.commandLine().getOut(), bench.run());
+    }
+}

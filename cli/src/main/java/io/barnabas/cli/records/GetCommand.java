@@ -1,0 +1,101 @@
+package io.barnabas.cli.records;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Controls;
+import io.barnabas.cli.shared.Failures;
+import io.barnabas.net.find.rules.FindRequest;
+import io.barnabas.net.find.rules.Findings;
+import io.barnabas.net.find.rules.Match;
+import io.barnabas.net.text.Words;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import org.apache.kafka.common.KafkaException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Prints the latest value of a key. */
+@Command(
+        name = "get",
+        description = {
+            "Print the latest committed value of a key: by offset within a partition, by timestamp between partitions.",
+            "The exit code is 1 when the key has no record or a tombstone, and 3 when the search fails or is incomplete."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Examples:",
+            "  barnabas get accounts 4711",
+            "  barnabas get accounts 4711 --key-format long --decode --output json"
+        })
+public final class GetCommand implements Callable<Integer> {
+
+    private static final int NO_VALUE = 1;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private Searching searching;
+
+    @Mixin
+    private Printing printing;
+
+    @Mixin
+    private Decoding decoding;
+
+    @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
+    private String topic;
+
+    @Parameters(index = "1", paramLabel = "KEY", description = "The whole key.")
+    private String key;
+
+    @Override
+    public Integer call() {
+        FindRequest request = Searching.request(
+                spec.commandLine(),
+                () -> new FindRequest(topic, key, searching.keyFormat(), searching.options(1, null)));
+        try {
+            return print(new FindClient(cluster).find(request));
+        } catch (CommandFailedException | KafkaException e) {
+            // The usual exit code of a failure would tell a script that the key has no value.
+            spec.commandLine().getErr().println("barnabas: " + Controls.shown(Failures.line(e)));
+            return Searching.INCOMPLETE;
+        }
+    }
+
+    private int print(Findings findings) {
+        PrintWriter err = spec.commandLine().getErr();
+        Searching.printOmissions(err, findings);
+        if (findings.mayLackNewer()) {
+            err.println("No value is printed, because a newer one may exist.");
+            return Searching.INCOMPLETE;
+        } else if (findings.records().isEmpty()) {
+            err.println("Topic '" + topic + "' has no record with this key.");
+            return NO_VALUE;
+        }
+        Match latest = findings.records().getFirst();
+        if (findings.matchedPartitions().size() > 1) {
+            err.println("The key is in " + Words.partitions(findings.matchedPartitions()) + "; partition "
+                    + latest.partition() + " has the latest timestamp.");
+        }
+        if (latest.value() == null) {
+            err.println("The key was deleted by the tombstone at " + latest.partition() + ":" + latest.offset() + ".");
+            return NO_VALUE;
+        } else if (latest.cut()) {
+            err.println(Searching.tooLarge(topic, latest));
+            return Searching.INCOMPLETE;
+        }
+        try (Decoder decoder = decoding.open(cluster, spec.commandLine())) {
+            printing.printValue(spec.commandLine().getOut(), Searching.record(topic, latest), decoder);
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,238 @@
+package io.barnabas.cli.records;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.barnabas.cli.Run;
+import io.barnabas.cli.local.LocalCluster;
+import io.barnabas.cli.local.ReservedPorts;
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.node.Node;
+import io.barnabas.net.node.settings.NodeConfig;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code find}, {@code get} and their HTTP route on three nodes, each of which leads some of the partitions. */
+@Tag("cluster")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class FindCommandsTest {
+
+    private static final long TIME = System.currentTimeMillis() - 600_000;
+    private static final String ACCESS_RULES = """
+            authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+            allow.everyone.if.no.acl.found=true
+            """;
+    private static final List<Node> NODES = new ArrayList<>();
+
+    @TempDir
+    private static Path directory;
+
+    private static ReservedPorts ports;
+    private static LocalCluster cluster;
+
+    @BeforeAll
+    static void start() throws Exception {
+        ports = ReservedPorts.forCluster(3);
+        cluster = LocalCluster.create(directory.resolve("cluster"), 3, ports.first());
+        List<Callable<Node>> starts = new ArrayList<>();
+        for (var node : cluster.nodes()) {
+            Files.writeString(node.settings(), ACCESS_RULES, StandardOpenOption.APPEND);
+            starts.add(() -> Node.start(NodeConfig.read(node.settings())));
+        }
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (Future<Node> started : threads.invokeAll(starts)) {
+                NODES.add(started.get());
+            }
+        }
+        succeed("topic create orders --partitions 3 --replication-factor 1");
+        try (Producer<byte[], byte[]> producer = producer(Map.of())) {
+            send(producer, record(0, 1, "anna", "first"));
+            send(producer, record(1, 5, "anna", "latest"));
+            send(producer, record(2, 3, "anna", "moved"));
+            ProducerRecord<byte[], byte[]> traced = record(2, 2, "anna", "late");
+            traced.headers().add("trace", "7f".getBytes(UTF_8));
+            send(producer, traced);
+            send(producer, record(0, 6, "bert", "gone"));
+            send(producer, record(0, 4, "bert", null));
+        }
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        NODES.parallelStream().forEach(Node::close);
+        ports.close();
+    }
+
+    @Test
+    void recordsAreFoundInAllPartitionsNewestFirst() {
+        assertThat(values("anna")).isEqualTo("latest,late,moved,first,");
+        assertThat(values("--header trace=7f")).isEqualTo("late,");
+        assertThat(values("bert --header trace=7f")).isEmpty();
+        assertThat(values("616e6e61 --key-format hex --since @" + (TIME + 2) + " --until @" + (TIME + 3)))
+                .isEqualTo("late,moved,");
+
+        Run page = succeed("find orders anna --limit 2 -f %s,");
+        assertThat(page.out()).isEqualTo("latest,late,");
+        assertThat(values("anna "
+                        + page.err().substring(page.err().indexOf("--continue")).strip()))
+                .isEqualTo("moved,first,");
+        assertThat(run("find orders").exit()).isEqualTo(2);
+    }
+
+    @Test
+    void getPrintsTheLatestValueOrSaysThatThereIsNone() {
+        Run latest = succeed("get orders anna");
+        assertThat(latest.out()).isEqualTo("latest\n");
+        assertThat(latest.err()).contains("The key is in partitions 0, 1, 2");
+
+        assertNoValue(run("get orders bert"), 1, "tombstone at 0:2");
+        assertNoValue(run("get orders ann"), 1, "no record");
+        assertNoValue(run("get missing anna"), 3, "there is no topic 'missing'");
+    }
+
+    @Test
+    void onlyCommittedTransactionsAreFound() throws Exception {
+        succeed("topic create payments --partitions 1");
+        try (Producer<byte[], byte[]> producer = producer(Map.of("transactional.id", "payer"))) {
+            producer.initTransactions();
+            for (String value : List.of("aborted", "committed", "aborted", "open")) {
+                producer.beginTransaction();
+                send(producer, new ProducerRecord<>("payments", "p".getBytes(UTF_8), value.getBytes(UTF_8)));
+                if (value.equals("aborted")) {
+                    producer.abortTransaction();
+                } else if (value.equals("committed")) {
+                    producer.commitTransaction();
+                }
+            }
+
+            Run found = succeed("find payments p -f %s,");
+
+            assertThat(found.out()).isEqualTo("committed,");
+            assertThat(found.err()).contains("A transaction is open in partition 0");
+            producer.abortTransaction();
+        }
+    }
+
+    @Test
+    void aKeyIsEncodedWithEveryVersionOfItsSchema() throws Exception {
+        succeed("topic create accounts --partitions 1");
+        for (String type : List.of("int", "long")) {
+            Path schema = Files.writeString(directory.resolve(type + ".avsc"), '"' + type + '"');
+            Path lines = Files.writeString(directory.resolve("lines"), "4711:" + type + "\n12:other\n");
+            succeed("produce accounts " + lines + " --key-separator : --key-schema " + schema);
+        }
+
+        assertThat(succeed("find accounts 4711 --decode -f %k=%s,").out()).isEqualTo("4711=long,4711=int,");
+        assertThat(http("topic=accounts&key=4711&limit=1").body())
+                .contains("\"keyJson\":\"4711\"", "\"value\":\"long\"", "\"reason\":\"limit\"", "\"continue\":\"0:1\"");
+        assertThat(run("find accounts anna --key-format schema").err()).contains("no version of subject");
+    }
+
+    @Test
+    void httpGivesTheSameAnswer() throws Exception {
+        assertThat(http("topic=orders&key=anna&header=trace%3D7f").body().lines())
+                .satisfiesExactly(
+                        record -> assertThat(record).contains("\"value\":\"late\"", "\"trace\":\"7f\""),
+                        summary -> assertThat(summary).contains("\"complete\":true"));
+        assertThat(http("topic=orders&key=anna&continue=7:1").statusCode()).isEqualTo(400);
+        assertThat(http("topic=missing&key=anna").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aSearchNeedsThePermissionToRead() {
+        succeed("topic create secrets --partitions 1");
+        succeed("acl add ANONYMOUS write topic:secrets");
+
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            assertNoValue(run("get secrets anna"), 3, "may not read topic 'secrets'");
+            assertThat(http("topic=secrets&key=anna").statusCode()).isEqualTo(403);
+        });
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void getPrintsNoValueWhenAPartitionIsNotSearched() {
+        succeed("quota set client:barnabas-cli consume=1");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertNoValue(run("get orders anna --timeout 2s"), 3, "fetch quota"));
+        succeed("quota unset client:barnabas-cli consume");
+
+        NODES.removeLast().close();
+
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            Run partial = run("find orders anna");
+            assertThat(partial.exit()).isEqualTo(3);
+            assertThat(partial.out()).contains("anna");
+            assertThat(partial.err()).contains("The search is incomplete in partition ", ":end");
+        });
+        assertNoValue(run("get orders anna"), 3, "a newer one may exist");
+    }
+
+    private static void assertNoValue(Run run, int exit, String reason) {
+        assertThat(run.err()).contains(reason);
+        assertThat(run.exit()).isEqualTo(exit);
+        assertThat(run.out()).isEmpty();
+    }
+
+    private static ProducerRecord<byte[], byte[]> record(int partition, long time, String key, String value) {
+        return new ProducerRecord<>(
+                "orders", partition, TIME + time, key.getBytes(UTF_8), value == null ? null : value.getBytes(UTF_8));
+    }
+
+    private static Producer<byte[], byte[]> producer(Map<String, Object> settings) {
+        return new ClusterClient(cluster.bootstrap()).producer(settings);
+    }
+
+    private static void send(Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record)
+            throws Exception {
+        producer.send(record).get();
+    }
+
+    private static String values(String arguments) {
+        return succeed("find orders " + arguments + " -f %s,").out();
+    }
+
+    private static Run succeed(String line) {
+        Run run = run(line);
+        assertThat(run.exit()).as(line + ": " + run.err()).isZero();
+        return run;
+    }
+
+    private static Run run(String line) {
+        return Run.of((line + " --bootstrap-server " + cluster.bootstrap()).split(" "));
+    }
+
+    private static HttpResponse<String> http(String query) throws Exception {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            URI uri = URI.create(cluster.console()).resolve("/api/v1/find?" + query);
+            return client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+        }
+    }
+}

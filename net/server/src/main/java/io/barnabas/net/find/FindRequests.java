@@ -1,0 +1,178 @@
+package io.barnabas.net.find;
+
+import io.barnabas.log.DecompressionBudget;
+import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.Causes;
+import io.barnabas.net.find.FindMessages.Answer;
+import io.barnabas.net.find.FindMessages.LeaderPart;
+import io.barnabas.net.find.FindMessages.Question;
+import io.barnabas.net.find.rules.Cursor;
+import io.barnabas.net.find.rules.FindRequest;
+import io.barnabas.net.find.rules.Findings;
+import io.barnabas.net.find.rules.Findings.Reason;
+import io.barnabas.net.kafka.ApiHandler;
+import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.kafka.Peers.Visitor;
+import io.barnabas.net.kafka.RequestContext;
+import io.barnabas.net.schema.SchemaRegistry;
+import io.barnabas.net.schema.rules.RegistryException;
+import io.barnabas.net.security.quota.ClientQuotas;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeProducersResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/** Takes searches out of Kafka requests, checks the user's permission, asks the leaders, and merges their answers. */
+public final class FindRequests {
+
+    /** The most searches for which this node waits for the leaders at a time. */
+    private static final int MAX_MERGES = 16;
+
+    /** The time after a search's timeout in which a leader's answer may still arrive. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    private final Broker broker;
+    private final SearchedKeys keys;
+    private final LeaderSearches searches;
+    private final Semaphore merges = new Semaphore(MAX_MERGES);
+
+    public FindRequests(Broker broker, SchemaRegistry schemas, DecompressionBudget unpacking, ClientQuotas quotas) {
+        this.broker = broker;
+        this.keys = new SearchedKeys(schemas);
+        this.searches = new LeaderSearches(broker, unpacking, quotas);
+    }
+
+    /** Returns a handler that answers searches, and passes other requests on. */
+    public ApiHandler<DescribeProducersRequestData, DescribeProducersResponseData> before(
+            ApiHandler<DescribeProducersRequestData, DescribeProducersResponseData> handler) {
+        return (context, request) -> {
+            Optional<String> json = FindMessages.textIn(request);
+            return json.isEmpty()
+                    ? handler.handle(context, request)
+                    : answer(context, json.get()).thenApply(FindMessages::response);
+        };
+    }
+
+    private CompletableFuture<Answer> answer(RequestContext context, String json) {
+        try {
+            return answer(context, FindMessages.parse(json));
+        } catch (IllegalArgumentException e) {
+            return refused(400, Causes.message(e));
+        }
+    }
+
+    private CompletableFuture<Answer> answer(RequestContext context, Question question) {
+        FindRequest request = question.request();
+        String name = request.topic();
+        String principal = context.login().principal();
+        if (!context.access().allowsTopic(Operation.READ, name)) {
+            return refused(403, principal + " may not read topic '" + name + "'");
+        }
+        TopicInfo topic = broker.quorum().image().topic(name).orElse(null);
+        if (topic == null) {
+            return broker.quorum().image().readableTopic(name).isPresent()
+                    ? refused(400, "topic '" + name + "' is a view, which cannot be searched by key")
+                    : refused(404, "there is no topic '" + name + "'");
+        }
+        SortedMap<Integer, Long> positions = positions(request, topic);
+        if (question.leaderPart() != null) {
+            return searches.search(topic.id(), positions, request, question.leaderPart(), principal)
+                    .thenApply(Answer::of);
+        } else if (!merges.tryAcquire()) {
+            return refused(503, "node " + broker.nodeId() + " runs " + MAX_MERGES + " searches; try again later");
+        }
+        return CompletableFuture.supplyAsync(
+                        () -> coordinate(context, request, topic, positions), Thread::startVirtualThread)
+                .whenComplete((_, _) -> merges.release());
+    }
+
+    private static CompletableFuture<Answer> refused(int status, String error) {
+        return CompletableFuture.completedFuture(Answer.refused(status, error));
+    }
+
+    /** Returns the partitions to search, each with the offset below which to search it. */
+    private static SortedMap<Integer, Long> positions(FindRequest request, TopicInfo topic) {
+        int count = topic.partitions().size();
+        String cursor = request.options().cursor();
+        SortedMap<Integer, Long> positions = cursor == null ? new TreeMap<>() : Cursor.parse(cursor);
+        for (int partition = 0; cursor == null && partition < count; partition++) {
+            positions.put(partition, Cursor.END);
+        }
+        if (positions.lastKey() >= count) {
+            throw new IllegalArgumentException("topic '" + topic.name() + "' has no partition " + positions.lastKey());
+        }
+        return positions;
+    }
+
+    private Answer coordinate(
+            RequestContext context, FindRequest request, TopicInfo topic, Map<Integer, Long> positions) {
+        LeaderPart part;
+        try {
+            part = new LeaderPart(keys.of(request, context.access()), context.clientId());
+        } catch (RegistryException e) {
+            return Answer.refused(
+                    e.error().status(),
+                    "the key cannot be encoded with the schemas of " + topic.name() + "-key; name another key format"
+                            + " to search without them: " + e.getMessage());
+        } catch (IllegalArgumentException e) {
+            return Answer.refused(400, Causes.message(e));
+        }
+        Map<Integer, Map<Integer, Long>> byLeader = new TreeMap<>();
+        positions.forEach((partition, below) -> byLeader.computeIfAbsent(
+                        broker.leaderOf(topic.id(), partition).leader(), _ -> new TreeMap<>())
+                .put(partition, below));
+        Visitor visitor =
+                new Visitor(context.login().principal(), context.remote().getAddress());
+        Queue<Supplier<Findings>> pending = new ArrayDeque<>();
+        byLeader.forEach((leader, led) ->
+                pending.add(ask(leader, led, visitor, new Question(request.at(Cursor.text(led)), part))));
+        Findings all = Findings.NONE;
+        while (!pending.isEmpty()) {
+            all = all.merge(pending.remove().get(), request.options().limit());
+        }
+        return Answer.of(all);
+    }
+
+    /** Sends a question to a leader, and returns the wait for its findings. */
+    private Supplier<Findings> ask(int leader, Map<Integer, Long> led, Visitor visitor, Question question) {
+        Optional<NodeInfo> node = broker.quorum().image().node(leader);
+        if (node.isEmpty()) {
+            return () -> Findings.failed(led, Reason.NO_LEADER, "there is no leader now");
+        }
+        Duration timeout = GRACE.plusMillis(question.request().options().timeoutMs());
+        CompletableFuture<ApiMessage> response = broker.peers()
+                .ask(node.get(), visitor, FindMessages.VERSION, FindMessages.request(question), timeout)
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return () -> findingsIn(response, leader, led);
+    }
+
+    private static Findings findingsIn(CompletableFuture<ApiMessage> response, int leader, Map<Integer, Long> led) {
+        try {
+            Answer answer = FindMessages.answerIn(response.join()).orElse(null);
+            if (answer == null) {
+                return Findings.failed(
+                        led, Reason.EARLIER_RELEASE, "node " + leader + " runs a release that cannot search by key");
+            }
+            return answer.findings() != null
+                    ? answer.findings()
+                    : Findings.failed(led, Reason.NO_LEADER, "node " + leader + " refuses: " + answer.error());
+        } catch (CompletionException | IOException e) {
+            return Findings.failed(
+                    led, Reason.NO_LEADER, "the leader, node " + leader + ", does not answer: " + Causes.message(e));
+        }
+    }
+}
