@@ -78,6 +78,7 @@ class WorkloadsTest {
             queues      | 200 | Finish Poll Send Take | a queue gives out each record until it is done
             transfers   | 300 | EndTransaction Poll PollCommitted Send | a transaction is read whole or not at all
             copies      | 900 | Commit Committed EndTransaction Poll PollCommitted Send | what transactions consume counts once
+            delayed     | 300 | Cancel Receive Schedule | a scheduled record is delivered once, unless it is cancelled
             topics      | 15  | CreateTopic DeleteTopic Describe SetConfig | metadata is as it was last changed
             keyed       | 1000 | ListOffsets Poll Send | nothing acknowledged by all is lost
             sparse      | 4   | ListOffsets Poll Send | nothing acknowledged by all is lost

@@ -42,6 +42,7 @@ import picocli.CommandLine.Spec;
             "  barnabas chaos run --scenario kill-to-the-last --nodes 5 --duration 4m",
             "  barnabas chaos run --scenario balance --duration 4m",
             "  barnabas chaos run --scenario bucket --duration 2m",
+            "  barnabas chaos run --scenario delayed --duration 2m",
             "  barnabas chaos run --scenario upgrade --upgrade-from barnabas-0.1.0 --duration 3m",
             "  barnabas chaos run --scenario power-loss-all --duration 30s --node-config log.flush=async"
         })
@@ -62,7 +63,7 @@ public final class ChaosRunCommand implements ChaosSubcommand {
             converter = ScenarioChoice.Converter.class,
             description = {
                 "Scenarios that share the duration, or all but rolling-replacement, replace-disks, lose-files, upgrade,"
-                        + " balance, bucket and kill-to-the-last (default: ${DEFAULT-VALUE}). Scenarios that are named beside all get their time first."
+                        + " balance, bucket, delayed and kill-to-the-last (default: ${DEFAULT-VALUE}). Scenarios that are named beside all get their time first."
                         + " 'barnabas chaos list' shows them."
             })
     private ScenarioChoice scenario;

@@ -45,6 +45,7 @@ final class VerdictText {
                                     : judgement.checked() == 0 ? "not tried" : "kept",
                     judgement.promise(),
                     judgement.checked());
+            judgement.figures().forEach(figure -> out.println("    " + figure));
             for (Judgement.Violation violation : judgement.violations()) {
                 out.println("    " + violation.what());
                 violation.proof().forEach(event -> out.println("        " + event));

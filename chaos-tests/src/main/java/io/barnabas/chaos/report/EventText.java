@@ -4,6 +4,7 @@ import io.barnabas.chaos.rules.history.Answer;
 import io.barnabas.chaos.rules.history.Call;
 import io.barnabas.chaos.rules.history.Event;
 import io.barnabas.chaos.rules.history.Result;
+import java.time.Instant;
 import java.util.Locale;
 
 /** Formats events as text. */
@@ -66,6 +67,11 @@ final class EventText {
             case Call.Finish finish ->
                 (finish.accepts() ? "accepts " : "releases ") + "offsets " + finish.offsets() + " of "
                         + finish.partition() + " for group " + finish.group();
+            case Call.Schedule schedule ->
+                "schedules value " + schedule.value() + " with key " + schedule.key() + " for " + schedule.partition()
+                        + " at " + Instant.ofEpochMilli(schedule.dueMs()) + (schedule.replaces() ? ", replacing" : "");
+            case Call.Cancel cancel -> "cancels key " + cancel.key() + " of " + cancel.partition();
+            case Call.Receive receive -> "polls " + receive.partition() + (receive.isLast() ? " (final)" : "");
             case Call.RegisterWrite write -> "writes " + write.value() + " to register " + write.register();
             case Call.RegisterRead read -> "reads register " + read.register();
             case Call.CreateTopic create ->
@@ -106,6 +112,9 @@ final class EventText {
                         + taken.node();
             case Answer.Health health ->
                 "reports as unavailable: " + health.unavailable() + (health.hasQuorum() ? "" : ", without a quorum");
+            case Answer.Scheduled scheduled -> "is acknowledged at " + Instant.ofEpochMilli(scheduled.wallClockMs());
+            case Answer.Received received ->
+                "got " + received.records() + " at " + Instant.ofEpochMilli(received.wallClockMs());
             case Answer.RegisterValue value -> "returns " + value.value();
             case Answer.TopicDescription topic ->
                 topic.partitions() == 0

@@ -3,10 +3,13 @@ package io.barnabas.chaos.rules;
 import io.barnabas.chaos.rules.check.Checker;
 import io.barnabas.chaos.rules.check.CommittedForward;
 import io.barnabas.chaos.rules.check.ConsumedOnce;
+import io.barnabas.chaos.rules.check.DeliveredOnce;
+import io.barnabas.chaos.rules.check.DeliveredPromptly;
 import io.barnabas.chaos.rules.check.DeliveriesCounted;
 import io.barnabas.chaos.rules.check.HighWatermarkForward;
 import io.barnabas.chaos.rules.check.LeaderAcksKept;
 import io.barnabas.chaos.rules.check.ListedOffsets;
+import io.barnabas.chaos.rules.check.NeverEarly;
 import io.barnabas.chaos.rules.check.NoDuplicates;
 import io.barnabas.chaos.rules.check.NoPhantoms;
 import io.barnabas.chaos.rules.check.NothingLost;
@@ -21,6 +24,7 @@ import io.barnabas.chaos.rules.check.TakenUntilDone;
 import io.barnabas.chaos.rules.check.TransactionsWhole;
 import io.barnabas.chaos.rules.linear.LinearRegisters;
 import io.barnabas.chaos.rules.linear.LinearTopics;
+import io.barnabas.chaos.rules.plan.Scenarios;
 import java.util.List;
 
 /** The list of all checkers. */
@@ -53,6 +57,9 @@ public final class Promises {
                 new TakenUntilDone(),
                 new TakenByOne(),
                 new DeliveriesCounted(),
+                new DeliveredOnce(),
+                new NeverEarly(),
+                new DeliveredPromptly(Scenarios.DELAYED),
                 new OutagesReported(),
                 new LinearRegisters(maxSteps),
                 new LinearTopics(maxSteps));

@@ -16,6 +16,7 @@ import io.barnabas.chaos.rules.plan.Scenarios;
 import io.barnabas.chaos.rules.plan.Schedule;
 import io.barnabas.chaos.rules.plan.Step;
 import io.barnabas.chaos.run.load.BacklogLoad;
+import io.barnabas.chaos.run.load.DelayedLoad;
 import io.barnabas.chaos.run.load.HealthPoller;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.LoadContext;
@@ -267,10 +268,7 @@ public final class ChaosRun {
         int churnReplicas = balances ? BalanceTrial.REPLICAS : 1;
         LoadContext context = new LoadContext(
                 recorder, cluster.bootstrap(), cluster::addresses, options.seed(), ease(), churnReplicas);
-        // The disks of a run with a bucket are too small for many partitions.
-        boolean manyPartitions = bucket.isEmpty() && plan.scenarios().stream().anyMatch(Scenarios::testsStorage);
-        List<Workload> workloads =
-                new ArrayList<>(manyPartitions ? Workloads.all(context) : Workloads.withFewPartitions(context));
+        List<Workload> workloads = workloads(plan, context);
         workloads.add(new HealthPoller(context));
         BacklogLoad backlog = new BacklogLoad(context);
         bucket.ifPresent(_ -> workloads.add(backlog));
@@ -324,6 +322,22 @@ public final class ChaosRun {
         } finally {
             workloads.forEach(Workload::close);
         }
+    }
+
+    private List<Workload> workloads(Plan plan, LoadContext context) {
+        // An earlier release may lack delayed delivery, and the trials of the bucket and the balancer manage every
+        // topic.
+        boolean canDelay = options.earlier().isEmpty() && !needs(Fault.Needs.BUCKET) && !testsBalancer();
+        if (canDelay && plan.scenarios().equals(List.of(Scenarios.DELAYED))) {
+            return new ArrayList<>(List.of(DelayedLoad.heavy(context)));
+        }
+        // The disks of a run with a bucket are too small for many partitions.
+        boolean manyPartitions =
+                !needs(Fault.Needs.BUCKET) && plan.scenarios().stream().anyMatch(Scenarios::testsStorage);
+        List<Workload> workloads =
+                new ArrayList<>(manyPartitions ? Workloads.all(context) : Workloads.withFewPartitions(context));
+        workloads.removeIf(workload -> workload instanceof DelayedLoad && !canDelay);
+        return workloads;
     }
 
     /** A step at the end of a run. */

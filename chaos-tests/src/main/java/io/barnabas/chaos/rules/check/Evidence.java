@@ -63,7 +63,12 @@ final class Evidence implements Observer {
                         : violation)
                 .toList();
         return new Judgement(
-                judgement.promise(), judgement.checked(), judgement.broken(), violations, judgement.undecided());
+                judgement.promise(),
+                judgement.checked(),
+                judgement.broken(),
+                violations,
+                judgement.undecided(),
+                judgement.figures());
     }
 
     private static List<Event> inOrder(List<Event> proof) {

@@ -13,6 +13,7 @@ public final class Findings {
     private final String promise;
     private final List<Judgement.Violation> violations = new ArrayList<>();
     private final List<String> undecided = new ArrayList<>();
+    private final List<String> figures = new ArrayList<>();
     private long checked;
     private long broken;
 
@@ -51,8 +52,13 @@ public final class Findings {
         }
     }
 
+    /** Adds a sentence with a measurement. */
+    public void measured(String figure) {
+        figures.add(figure);
+    }
+
     /** Returns all findings. */
     public Judgement judgement() {
-        return new Judgement(promise, checked, broken, violations, undecided);
+        return new Judgement(promise, checked, broken, violations, undecided, figures);
     }
 }

@@ -11,12 +11,25 @@ import java.util.List;
  * @param broken the number of violations
  * @param violations the first violations
  * @param undecided the reasons why parts of the run could not be checked
+ * @param figures sentences with what the checker has measured
  */
-public record Judgement(String promise, long checked, long broken, List<Violation> violations, List<String> undecided) {
+public record Judgement(
+        String promise,
+        long checked,
+        long broken,
+        List<Violation> violations,
+        List<String> undecided,
+        List<String> figures) {
 
     public Judgement {
         violations = List.copyOf(violations);
         undecided = List.copyOf(undecided);
+        figures = List.copyOf(figures);
+    }
+
+    /** Creates a result without figures. */
+    public Judgement(String promise, long checked, long broken, List<Violation> violations, List<String> undecided) {
+        this(promise, checked, broken, violations, undecided, List.of());
     }
 
     /** Returns whether there is no violation and nothing undecided. */

@@ -16,6 +16,8 @@ import org.apache.kafka.common.TopicPartition;
     @JsonSubTypes.Type(value = Answer.CommittedOffset.class, name = "committed"),
     @JsonSubTypes.Type(value = Answer.FoundOffset.class, name = "offset"),
     @JsonSubTypes.Type(value = Answer.Taken.class, name = "taken"),
+    @JsonSubTypes.Type(value = Answer.Scheduled.class, name = "scheduled"),
+    @JsonSubTypes.Type(value = Answer.Received.class, name = "received"),
     @JsonSubTypes.Type(value = Answer.RegisterValue.class, name = "value"),
     @JsonSubTypes.Type(value = Answer.TopicDescription.class, name = "topic"),
     @JsonSubTypes.Type(value = Answer.Health.class, name = "health")
@@ -84,6 +86,14 @@ public sealed interface Answer {
             deliveries = List.copyOf(deliveries);
         }
     }
+
+    /** The acknowledgement of a schedule or a cancellation, with the time of its arrival in milliseconds since 1970. */
+    record Scheduled(@JsonProperty("wall") long wallClockMs) implements Answer {}
+
+    /** Delivered records, with the time of their arrival in milliseconds since 1970. */
+    record Received(
+            @JsonProperty("wall") long wallClockMs,
+            @JsonProperty("records") Records records) implements Answer {}
 
     /** A register's value, {@link Call.RegisterWrite#ABSENT} when it has none. */
     record RegisterValue(@JsonProperty("v") long value) implements Answer {}

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = Call.PollCommitted.class, name = "poll-committed"),
     @JsonSubTypes.Type(value = Call.Take.class, name = "take"),
     @JsonSubTypes.Type(value = Call.Finish.class, name = "finish"),
+    @JsonSubTypes.Type(value = Call.Schedule.class, name = "schedule"),
+    @JsonSubTypes.Type(value = Call.Cancel.class, name = "cancel"),
+    @JsonSubTypes.Type(value = Call.Receive.class, name = "receive"),
     @JsonSubTypes.Type(value = Call.RegisterWrite.class, name = "write"),
     @JsonSubTypes.Type(value = Call.RegisterRead.class, name = "read"),
     @JsonSubTypes.Type(value = Call.CreateTopic.class, name = "create"),
@@ -226,6 +229,52 @@ public sealed interface Call {
         @Override
         public Class<Answer.Done> answer() {
             return Answer.Done.class;
+        }
+    }
+
+    /**
+     * Schedules a record for delayed delivery. In a transaction the call ends with the transaction, and fails if that is aborted.
+     * All calls for one key come from one producer.
+     *
+     * @param partition the partition of the key, to which the record must be delivered
+     * @param value unique within the topic
+     * @param dueMs the earliest time of delivery, in milliseconds since 1970
+     * @param replaces whether it also cancels the waiting records of the key
+     */
+    record Schedule(
+            @JsonProperty("p") TopicPartition partition,
+            @JsonProperty("key") long key,
+            @JsonProperty("v") long value,
+            @JsonProperty("due") long dueMs,
+            @JsonProperty("replaces") boolean replaces)
+            implements Call {
+        @Override
+        public Class<Answer.Scheduled> answer() {
+            return Answer.Scheduled.class;
+        }
+    }
+
+    /** Cancels the waiting records of a key. In a transaction it ends as {@link Schedule} does. */
+    record Cancel(
+            @JsonProperty("p") TopicPartition partition,
+            @JsonProperty("key") long key) implements Call {
+        @Override
+        public Class<Answer.Scheduled> answer() {
+            return Answer.Scheduled.class;
+        }
+    }
+
+    /**
+     * Reads delivered records, with {@code read_uncommitted}.
+     *
+     * @param isLast whether it is the final reading of the whole partition, after all records were due
+     */
+    record Receive(
+            @JsonProperty("p") TopicPartition partition,
+            @JsonProperty("last") boolean isLast) implements Call {
+        @Override
+        public Class<Answer.Received> answer() {
+            return Answer.Received.class;
         }
     }
 

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /** The list of all scenarios. */
 public final class Scenarios {
 
+    /** The name of the scenario that measures delayed delivery. */
+    public static final String DELAYED = "delayed";
+
     private static final int DRAWS = 1 << 16;
 
     /** The turns of the scenario {@code bucket}, from 0, that are floods. */
@@ -39,6 +42,9 @@ public final class Scenarios {
     private static final Span LASTING = new Span(14_000, 18_000);
 
     private static final Span QUIET = new Span(3_000, 6_000);
+    /** A pause of which the second half is free of the fault's effects. */
+    private static final Span AMPLE = new Span(18_000, 22_000);
+
     private static final Span BRIEF = new Span(200, 2_000);
 
     /**
@@ -106,6 +112,17 @@ public final class Scenarios {
                     BRIEF,
                     false,
                     Scenarios::bucket),
+            new Scenario(
+                    DELAYED,
+                    "SIGKILL of a leader every 20 s; if it runs alone, 1,000 records a second are scheduled,"
+                            + " and must be delivered on time between the faults",
+                    Needs.NOTHING,
+                    1,
+                    ONE,
+                    SHORT,
+                    AMPLE,
+                    false,
+                    at(Victim.Leader::new, Fault.Kill::new)),
             new Scenario(
                     "upgrade",
                     "nodes restart with this release or with an earlier one (--upgrade-from), which all began with;"

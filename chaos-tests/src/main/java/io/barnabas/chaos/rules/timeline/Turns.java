@@ -98,6 +98,9 @@ public final class Turns implements Observer {
             case Call.PollCommitted poll -> poll.partition().topic();
             case Call.Take take -> take.partition().topic();
             case Call.Finish finish -> finish.partition().topic();
+            case Call.Schedule schedule -> schedule.partition().topic();
+            case Call.Cancel cancel -> cancel.partition().topic();
+            case Call.Receive receive -> receive.partition().topic();
             case Call.RegisterWrite write -> write.register();
             case Call.RegisterRead read -> read.register();
             case Call.CreateTopic create -> create.topic();

@@ -45,6 +45,7 @@ public final class Workloads {
         BY_NAME.put("queues", QueueLoad::new);
         BY_NAME.put("transfers", TransferLoad::new);
         BY_NAME.put("copies", CopyLoad::new);
+        BY_NAME.put(DelayedLoad.NAME, DelayedLoad::light);
         BY_NAME.put("topics", ChurnLoad::new);
         BY_NAME.put(KeyedLoad.NAME, KeyedLoad::new);
         // For most of a minute, some of these partitions have no files yet, and some have only unsynced ones.

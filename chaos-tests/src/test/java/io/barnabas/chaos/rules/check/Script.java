@@ -112,6 +112,11 @@ final class Script {
         return polled(LAST_READER, Call.Reading.FINAL, start, end, end, start, pairs);
     }
 
+    Script turn(String scenario) {
+        history.add(new Event.TurnBegin(tick(), scenario));
+        return this;
+    }
+
     Script fault(long number) {
         history.add(new Event.FaultBegin(tick(), number, "kill", List.of("node-1")));
         return this;
