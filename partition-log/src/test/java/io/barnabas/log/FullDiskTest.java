@@ -11,6 +11,7 @@ import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.log.segment.DiskFaults;
 import io.barnabas.log.segment.ForwardingFiles;
 import io.barnabas.log.segment.VolumeSize;
+import io.barnabas.log.tier.StoredPartition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -139,6 +140,34 @@ class FullDiskTest {
                         .endTransaction(new TransactionEnd(7, (short) 0, true, 1, TransactionEnd.ToldBy.NOTHING)))
                 .succeedsWithin(TIMEOUT)
                 .isInstanceOf(AppendOutcome.Appended.class);
+    }
+
+    @Test
+    void uploadsGoOnWithoutKeyFiltersAndLocalOnesWaitForRoom() throws IOException {
+        start(1, 1, SMALL);
+        write(6);
+        fill(1, SpaceStage.EXHAUSTED);
+        MemoryStore store = new MemoryStore();
+        MemoryLogStarts starts = new MemoryLogStarts();
+        hosts.remote(node -> new RemoteStorageConfig(store, 200, 0, 64 << 20, -1, Long.MAX_VALUE, starts, 100));
+
+        hosts.configure(
+                id,
+                SMALL.with(new LogConfig.Segments(600, Long.MAX_VALUE, 100, true))
+                        .with(new LogConfig.Tiering(TieredPartition.DIRECTORY, true, -1, -1)));
+
+        until(() -> assertThat(replica(1).remoteStatus().map(RemoteStatus::endOffset))
+                .contains(7L));
+        assertThat(StoredPartition.of(store, TieredPartition.DIRECTORY, 0)
+                        .manifest()
+                        .orElseThrow()
+                        .manifest()
+                        .live())
+                .allMatch(segment -> segment.filterBytes() == 0);
+        assertThat(replica(1).status().filters().orElseThrow().filterBytes()).isZero();
+        fill(1, SpaceStage.AMPLE);
+        until(() -> assertThat(replica(1).status().filters().orElseThrow().unfilteredBytes())
+                .isLessThanOrEqualTo(600));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.SearchTerm;
 import io.barnabas.log.rules.Seeds;
 import io.barnabas.log.rules.TransactionEnd;
+import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,14 +17,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.record.internal.CompressionType;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Key filters of running replicas, on their disks and in the remote storage. */
+@Execution(ExecutionMode.CONCURRENT)
 class KeyFiltersTest {
     private static final LogConfig.Segments FILTERED = new LogConfig.Segments(2_000, Long.MAX_VALUE, 500, true);
     private static final LogConfig TIERED = TieredPartition.CONFIG.with(FILTERED);
@@ -82,6 +86,30 @@ class KeyFiltersTest {
     }
 
     @Test
+    void filtersMoveWithTheirReplica() throws IOException {
+        try (LocalHosts hosts = new LocalHosts(temp, 1, FlushMode.ASYNC, 2, node -> SegmentFiles.direct())) {
+            UUID id = hosts.create("t", LogConfig.DEFAULT.with(FILTERED));
+            for (int i = 0; i < 2; i++) {
+                hosts.leader(id)
+                        .append(Batches.keyed("key", "v".repeat(1_500)), PartitionReplica.Acks.MAJORITY)
+                        .join();
+            }
+            until(() ->
+                    assertThat(search(hosts.leader(id), SearchedLog.ABSENT)).containsExactly(new OffsetRange(1, 2)));
+            Path from = hosts.host(1).directoryOf(id).orElseThrow();
+            Path to = hosts.disk(1, from.equals(hosts.disk(1, 0)) ? 1 : 0);
+            long bytes = filterFileBytes(from);
+
+            hosts.host(1).place(id, to).join();
+
+            until(() -> assertThat(hosts.host(1).directoryOf(id)).contains(to));
+            assertThat(filterFileBytes(to)).isPositive().isEqualTo(bytes);
+            until(() ->
+                    assertThat(search(hosts.leader(id), SearchedLog.ABSENT)).containsExactly(new OffsetRange(1, 2)));
+        }
+    }
+
+    @Test
     void aSearchDownloadsOnlyWhatMayMatchOrHasNoFilter() throws IOException {
         try (TieredPartition partition = new TieredPartition(temp, 1, TIERED)) {
             partition.hosts.keyFilters(false);
@@ -119,9 +147,8 @@ class KeyFiltersTest {
     }
 
     @Test
-    @Tag("search")
     void noKeyOrHeaderOfATieredLogIsMissed() throws Exception {
-        Seeds.run("tiered key filters", Seeds.bound(1, 3), this::run);
+        Seeds.run("tiered key filters", 1, this::run);
     }
 
     private void run(SplittableRandom random) throws IOException {

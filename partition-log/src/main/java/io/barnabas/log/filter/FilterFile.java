@@ -135,8 +135,9 @@ public record FilterFile(FileChannel channel) implements Closeable {
                 .put(built.shards())
                 .flip();
         channel.truncate(position);
+        channel.position(position);
         while (bytes.hasRemaining()) {
-            channel.write(bytes, position + bytes.position());
+            channel.write(bytes);
         }
         return new Entry(built.filter(), stored, position + FRAME + message.length);
     }

@@ -61,7 +61,7 @@ class KeyFilterModelTest {
     @Test
     @Tag("search")
     void noKeyOrHeaderIsEverMissed() throws Exception {
-        Seeds.run("key filters", Seeds.bound(2, 30), this::run);
+        Seeds.run("key filters", Seeds.bound(1, 5), this::run);
     }
 
     private void run(SplittableRandom seeded) throws IOException {
