@@ -38,7 +38,7 @@ class ArchitectureTest {
                         | node.rules      |
             handlers    | api             | health schema share kafka storage config client telemetry security.access
                         |                 | security.login security.quota text frame (root) balance offsets link.status mirror
-                        |                 | delay.intake
+                        |                 | delay delay.intake
                         | http            | metrics health schema share topic kafka config client manual telemetry
                         |                 | security.access security.login text proto tls (root) schema.rules
                         |                 | schema.format balance link.status link.message link.failover find

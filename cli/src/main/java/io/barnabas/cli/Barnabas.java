@@ -10,6 +10,7 @@ import io.barnabas.cli.balance.BalanceCommand;
 import io.barnabas.cli.bench.BenchCommand;
 import io.barnabas.cli.config.ConfigCommand;
 import io.barnabas.cli.container.ContainerStart;
+import io.barnabas.cli.delayed.DelayedCommand;
 import io.barnabas.cli.demo.DemoCommand;
 import io.barnabas.cli.follow.FollowCommand;
 import io.barnabas.cli.group.GroupCommand;
@@ -102,6 +103,7 @@ public final class Barnabas implements Callable<Integer> {
             TakeCommand.class,
             FindCommand.class,
             GetCommand.class,
+            DelayedCommand.class,
             SchemaCommand.class,
             GroupCommand.class,
             TransactionCommand.class,

@@ -63,6 +63,7 @@ final class CommandTable {
             SHOWS    | group lag              | billing --now                            | "lag":2
             SHOWS    | group dead-letters     | workers                                  | []
             SHOWS    | group redrive          | workers --dry-run                        | "redriven":0
+            SHOWS    | delayed list           | reminders                                | "waiting":3
             SHOWS    | transaction list       |                                          | "payer"
             SHOWS    | transaction describe   | payer                                    | "timeoutMs":900000
             SHOWS    | transaction hanging    |                                          | "heldBack":1
@@ -108,6 +109,8 @@ final class CommandTable {
             DESTROYS | group reset-offsets    | billing --to-latest                      | dry run
             DESTROYS | transaction abort      | payer                                    | has written to paid:0
             DESTROYS | transaction abort      | --partition paid --producer PRODUCER     | !a live transaction of the transactional id payer
+            DESTROYS | delayed cancel         | reminders --key a                        | cancels 1 waiting record
+            DESTROYS | delayed cancel         | reminders --key z                        | !no record with the key
             DESTROYS | user remove            | anna                                     | anna may read topic:reports
             DESTROYS | acl remove             | anna read reports                        | anna may read topic:reports
             DESTROYS | acl remove             | anna write reports                       | !no such rule

@@ -100,7 +100,7 @@ class UniformOptionsTest {
     @Test
     void theFirstParameterOfACommandOnExistingThingsIsCompleted() {
         COMMANDS.forEach((name, command) -> {
-            if (name.matches("(topic|partition|config|group|node|user|acl|schema|transaction|link) .*")
+            if (name.matches("(topic|partition|config|group|node|user|acl|schema|transaction|link|delayed) .*")
                     && !name.matches("topic create|user add|schema import|link create")
                     && !command.positionalParameters().isEmpty()) {
                 assertThat(NameKind.of(command, command.positionalParameters().getFirst()))

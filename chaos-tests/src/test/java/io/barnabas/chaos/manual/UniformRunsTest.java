@@ -73,6 +73,7 @@ class UniformRunsTest {
                         "group.share.heartbeat.interval.ms", "200"));
         Files.writeString(directory.resolve("lines"), "a\nb\nc\n");
         Files.writeString(directory.resolve("keyed"), "4711:open\n");
+        Files.writeString(directory.resolve("keyed"), "a:1\nb:2\nc:3\n");
         Files.writeString(directory.resolve("int.avsc"), "\"int\"");
         Files.writeString(directory.resolve("long.avsc"), "\"long\"");
         Files.writeString(directory.resolve("orders.yaml"), "topics:\n  orders:\n    partitions: 2\n...\n");
@@ -81,6 +82,8 @@ class UniformRunsTest {
         topic create paid --partitions 2
         topic create archive --config retention.ms=-1
         topic create dlq.workers --config errors.deadletterqueue.group.enable=true
+        topic create reminders --config delay.enable=true
+        produce reminders DIR/keyed --key-separator : --at +1d
         config set nodes log.retention.ms=30d
         produce orders DIR/lines --partition 0
         produce paid DIR/keyed --key-separator : --partition 1
@@ -266,6 +269,7 @@ class UniformRunsTest {
                 config describe nodes
                 config describe node:1
                 tail orders --from beginning --no-follow
+                delayed list reminders
                 group list
                 group lag billing --now
                 transaction describe payer

@@ -2,6 +2,7 @@ package io.barnabas.cli.access;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.cli.shared.Schedules;
 import io.barnabas.net.security.access.AccessQuestion;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,6 +70,9 @@ final class AccessExplainCommand implements Runnable {
     @Option(names = "--from", paramLabel = "ADDRESS", description = "The client's address (default: any).")
     private @Nullable String host;
 
+    /** The target whose rules decide. */
+    private String governing = "";
+
     @Override
     public void run() {
         PrintWriter out = spec.commandLine().getOut();
@@ -92,22 +97,23 @@ final class AccessExplainCommand implements Runnable {
             out.println(what + ": " + rule.get());
         } else {
             out.println(what + ": no rule allows it. This would:");
-            out.println("  barnabas acl add " + user + " " + action);
+            out.println("  barnabas acl add " + user + " " + Rules.show(operation) + " " + governing);
         }
     }
 
     private AccessQuestion.Answer ask() {
         ResourcePattern pattern = target.pattern();
-        AclBindingFilter about = new AclBindingFilter(
-                new ResourcePatternFilter(pattern.resourceType(), pattern.name(), PatternType.MATCH),
-                AccessControlEntryFilter.ANY);
         try (Admin admin = cluster.admin()) {
+            // The rules of its target hold for a schedule topic.
+            String name = pattern.resourceType() == ResourceType.TOPIC
+                    ? new Schedules(cluster, admin).targetOf(pattern.name()).orElse(pattern.name())
+                    : pattern.name();
+            governing = name.equals(pattern.name()) ? target.toString() : "topic:" + name;
+            AclBindingFilter about = new AclBindingFilter(
+                    new ResourcePatternFilter(pattern.resourceType(), name, PatternType.MATCH),
+                    AccessControlEntryFilter.ANY);
             return new AccessQuestion(
-                            user.principal(),
-                            Optional.ofNullable(host),
-                            operation,
-                            pattern.resourceType(),
-                            pattern.name())
+                            user.principal(), Optional.ofNullable(host), operation, pattern.resourceType(), name)
                     .judge(cluster.get(admin.describeAcls(about).values()));
         }
     }

@@ -17,6 +17,7 @@ import io.barnabas.cli.registry.RegistryRefusal;
 import io.barnabas.cli.schema.RegistryContent;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Schedules;
 import io.barnabas.net.Causes;
 import java.util.Collection;
 import java.util.IntSummaryStatistics;
@@ -144,8 +145,11 @@ final class StateReader {
     }
 
     private void readTopics(boolean inDetail) {
+        Schedules schedules = new Schedules(cluster, admin);
         cluster.get(admin.listTopics().names()).stream()
-                .filter(name -> !Unmanaged.isInternalTopic(name))
+                // A schedule topic comes and goes with its target.
+                .filter(name -> !Unmanaged.isInternalTopic(name)
+                        && schedules.targetOf(name).isEmpty())
                 .forEach(name -> into.topics().put(name, Layout.UNSPECIFIED));
         List<String> names = into.topics().keySet().stream()
                 .filter(name -> inDetail

@@ -5,7 +5,9 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Failures;
+import io.barnabas.cli.shared.Schedules;
 import io.barnabas.cli.shared.StandardOutput;
+import io.barnabas.net.config.ScheduleNames;
 import io.barnabas.net.text.TimePattern;
 import java.io.Console;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,6 +58,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  echo 'k:hello' | barnabas produce orders --key-separator :",
+            "  echo 'remind:4711' | barnabas produce orders --key-separator : --at +15m",
             "  barnabas partition tail orders --from -1h --no-follow --output json | barnabas produce copy --records",
             "  barnabas produce orders orders.jsonl --schema order.avsc",
             "  barnabas produce flights flights.jsonl --key-field origin --timestamp-field date \\",
@@ -81,6 +85,9 @@ public final class ProduceCommand implements Runnable {
 
     @Mixin
     private Encoding encoding;
+
+    @Mixin
+    private Scheduling scheduling;
 
     @Parameters(index = "0", paramLabel = "TOPIC", description = "Where the records go.")
     private String topic;
@@ -152,9 +159,9 @@ public final class ProduceCommand implements Runnable {
         refuseIgnoredOptions();
         RecordSource source =
                 new RecordSource(topic, separator(), keyField, timestampField, format(), encoding.encodesValues());
-        encoding.check(
-                spec.commandLine(),
-                wholeRecords || keyField.isPresent() || separator().isPresent());
+        boolean hasKeys = wholeRecords || keyField.isPresent() || separator().isPresent();
+        encoding.check(spec.commandLine(), hasKeys);
+        scheduling.check(spec.commandLine(), hasKeys, partition.isPresent() || timestampField.isPresent());
         try (RegistryClient registry = encoding.registry(cluster);
                 InputStream input = open();
                 LineRecords records = new LineRecords(
@@ -290,9 +297,23 @@ public final class ProduceCommand implements Runnable {
         return config;
     }
 
+    /** Whether the topic has to be created; fails when the records need a schedule topic that does not exist. */
     private boolean isMissing() {
         try (Admin admin = cluster.admin()) {
-            return !cluster.get(admin.listTopics().names()).contains(topic);
+            Schedules schedules = new Schedules(cluster, admin);
+            if (scheduling.isWanted()) {
+                schedules.require(topic);
+                return false;
+            }
+            Set<String> names = cluster.get(admin.listTopics().names());
+            if (names.contains(topic)) {
+                return false;
+            }
+            // An ordinary topic under the name of a schedule topic would accept records and never deliver them.
+            return ScheduleNames.targetName(topic)
+                    .filter(names::contains)
+                    .map(schedules::require)
+                    .isEmpty();
         }
     }
 
@@ -351,7 +372,7 @@ public final class ProduceCommand implements Runnable {
     private ProducerRecord<byte[], byte[]> addressed(ProducerRecord<byte[], byte[]> record) {
         headers.forEach(record.headers()::add);
         return partition.isEmpty()
-                ? record
+                ? scheduling.apply(record, ScheduleNames.nameFor(topic))
                 : new ProducerRecord<>(
                         topic, partition.get(), record.timestamp(), record.key(), record.value(), record.headers());
     }

@@ -9,8 +9,12 @@ import io.barnabas.cli.shared.LogStarts;
 import io.barnabas.cli.shared.Outcomes;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Permissions;
+import io.barnabas.cli.shared.Schedules;
+import io.barnabas.net.config.ScheduleNames;
+import io.barnabas.net.config.TopicConfigs;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
@@ -18,6 +22,7 @@ import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,8 +78,25 @@ final class TopicDeleteCommand implements Runnable {
         if (name.equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
             throw new CommandFailedException(name + " is a read-only view of the groups, and cannot be deleted");
         }
+        Schedules schedules = new Schedules(cluster, admin);
+        Optional<String> target = schedules.targetOf(name);
+        if (target.flatMap(schedules::isEnabled).orElse(false) && !isCopy(admin, name)) {
+            throw new CommandFailedException(name + " holds the waiting records of topic " + target.orElseThrow()
+                    + "; it can be deleted when that topic has delay.enable=false");
+        }
+        boolean hasSchedule = schedules.targetOf(ScheduleNames.nameFor(name)).isPresent();
         return "This deletes topic " + name + " with " + Counts.of(partitions.size(), "partition") + " and "
-                + records(admin, partitions) + ", and the offsets of groups on it.";
+                + records(admin, partitions) + ", and the offsets of groups on it."
+                + (hasSchedule || target.isPresent()
+                        ? " Records that wait for delayed delivery are never delivered."
+                        : "");
+    }
+
+    private boolean isCopy(Admin admin, String name) {
+        return !cluster.config(admin, new ConfigResource(ConfigResource.Type.TOPIC, name))
+                .get(TopicConfigs.FOLLOWS.name())
+                .value()
+                .isEmpty();
     }
 
     /** Offsets give an upper bound, since compaction leaves gaps. A topic can be deleted while it has no leaders to ask. */

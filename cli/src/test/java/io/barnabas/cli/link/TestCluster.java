@@ -41,7 +41,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * A cluster in this process for the tests of one class. Clients without a login may do everything. The first node has a second
  * listener with TLS and passwords, whose users may do only what ACLs allow.
  */
-final class TestCluster implements BeforeAllCallback {
+public final class TestCluster implements BeforeAllCallback {
 
     private final int size;
     private final Map<Integer, Node> running = new ConcurrentHashMap<>();
@@ -50,7 +50,7 @@ final class TestCluster implements BeforeAllCallback {
     private int securePort;
     private Admin admin;
 
-    TestCluster(int size) {
+    public TestCluster(int size) {
         this.size = size;
     }
 
@@ -101,7 +101,7 @@ final class TestCluster implements BeforeAllCallback {
     }
 
     /** Starts the nodes that do not run, all at once, since each waits for a majority. */
-    void start() throws Exception {
+    public void start() throws Exception {
         try (ExecutorService starts = Executors.newCachedThreadPool()) {
             List<Future<Node>> started = cluster.nodes().stream()
                     .filter(node -> !running.containsKey(node.id()))
@@ -114,32 +114,32 @@ final class TestCluster implements BeforeAllCallback {
         }
     }
 
-    void stop(int node) {
+    public void stop(int node) {
         running.remove(node).close();
     }
 
     /** Stops all nodes at once; {@link #start} starts them again. */
-    void stop() {
+    public void stop() {
         try (ExecutorService stops = Executors.newCachedThreadPool()) {
             List.copyOf(running.keySet()).forEach(node -> stops.execute(() -> stop(node)));
         }
     }
 
-    String bootstrap() {
+    public String bootstrap() {
         return cluster.bootstrap();
     }
 
     /** The console of the last node, which needs no login if the cluster has several. */
-    String openConsole() {
+    public String openConsole() {
         return new LocalCluster(directory, List.of(cluster.node(size))).console();
     }
 
-    String secureAddress() {
+    public String secureAddress() {
         return LocalCluster.HOST + ":" + securePort;
     }
 
     /** The file with the authority of the secure listener's certificate. */
-    Path authority() {
+    public Path authority() {
         return directory.resolve("ca.pem");
     }
 
@@ -148,7 +148,7 @@ final class TestCluster implements BeforeAllCallback {
     }
 
     /** A client that is shared by all tests. */
-    Admin admin() {
+    public Admin admin() {
         return admin;
     }
 
@@ -159,14 +159,14 @@ final class TestCluster implements BeforeAllCallback {
     }
 
     /** Runs a command that must succeed, and returns its output. */
-    String succeed(String line) {
+    public String succeed(String line) {
         Run run = run(line);
         assertThat(run.exit()).as("%s: %s", line, run).isZero();
         return run.out();
     }
 
     /** Runs a command that must fail, and returns its message. */
-    String fail(String line) {
+    public String fail(String line) {
         Run run = run(line);
         assertThat(run.exit()).as("%s: %s", line, run).isOne();
         return run.err();
@@ -193,7 +193,7 @@ final class TestCluster implements BeforeAllCallback {
     }
 
     /** Returns the committed records of a partition, each as {@code OFFSET=VALUE}; none if it does not exist. */
-    List<String> read(TopicPartition partition) {
+    public List<String> read(TopicPartition partition) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers", bootstrap(),
                 "isolation.level", "read_committed",

@@ -12,6 +12,7 @@ public final class Unmanaged {
 
     private static final Map<String, String> OF_ONE_CLUSTER = Map.of(
             TopicConfigs.FOLLOWS.name(), "'barnabas follow' sets it",
+            TopicConfigs.DELAY_SCHEDULE.name(), "the cluster creates a schedule topic for a topic with delay.enable",
             TopicConfigs.LEADER_THROTTLED_REPLICAS.name(), "it throttles a move",
             TopicConfigs.FOLLOWER_THROTTLED_REPLICAS.name(), "it throttles a move",
             DynamicKeys.LEADER_THROTTLED_RATE.name(), "it throttles a move",

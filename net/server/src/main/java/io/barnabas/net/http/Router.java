@@ -99,6 +99,7 @@ public final class Router implements Front {
                         Map.entry(AclCheckPage.PATH, new AclCheckPage(control)),
                         Map.entry(SettingCheckPage.PATH, new SettingCheckPage(broker, control)),
                         Map.entry(ValuesPage.PATH, new ValuesPage()),
+                        Map.entry(DelayedPage.PATH, new DelayedPage(broker, control)),
                         Map.entry(QueuePage.PATH, new QueuePage(broker)),
                         Map.entry(DeadLettersPage.PATH, new DeadLettersPage(broker, control, schemas))),
                 new OtherNodes(broker),

@@ -72,11 +72,11 @@ import io.barnabas.net.api.topic.ListPartitionReassignmentsHandler;
 import io.barnabas.net.api.topic.MetadataHandler;
 import io.barnabas.net.api.transaction.AddOffsetsToTxnHandler;
 import io.barnabas.net.api.transaction.AddPartitionsToTxnHandler;
-import io.barnabas.net.api.transaction.DescribeProducersHandler;
 import io.barnabas.net.api.transaction.DescribeTransactionsHandler;
 import io.barnabas.net.api.transaction.EndTxnHandler;
 import io.barnabas.net.api.transaction.InitProducerIdHandler;
 import io.barnabas.net.api.transaction.ListTransactionsHandler;
+import io.barnabas.net.api.transaction.WaitingRecordsHandler;
 import io.barnabas.net.api.transaction.WriteTxnMarkersHandler;
 import io.barnabas.net.balance.BalanceRequests;
 import io.barnabas.net.balance.Balancer;
@@ -139,6 +139,7 @@ public final class KafkaApis {
                 new FindRequests(broker, schemas, unpacking, ClientQuotas.NONE),
                 new Balancer(broker),
                 new LinkService(broker),
+                WaitingRecordsHandler.Source.NONE,
                 logins);
     }
 
@@ -149,6 +150,7 @@ public final class KafkaApis {
             FindRequests finds,
             Balancer balancer,
             LinkService linkService,
+            WaitingRecordsHandler.Source waiting,
             Executor logins) {
         LinkRequests links = new LinkRequests(broker, linkService);
         BalanceRequests balancing = new BalanceRequests(broker, balancer);
@@ -332,7 +334,7 @@ public final class KafkaApis {
                         0,
                         0,
                         Gate.open(),
-                        finds.before(new DescribeProducersHandler(broker))),
+                        finds.before(new WaitingRecordsHandler(broker, waiting))),
                 api(ApiKeys.UPDATE_FEATURES, 0, 2, Gate.cluster(Operation.ALTER), new UpdateFeaturesHandler(broker))));
         served.addAll(ofSecurity(broker));
         served.addAll(ofShareGroups(broker));

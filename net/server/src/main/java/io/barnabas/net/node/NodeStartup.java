@@ -140,6 +140,7 @@ final class NodeStartup {
                         new FindRequests(broker, schemas, unpacking, quotas),
                         balancer,
                         linkService,
+                        schedulers::list,
                         logins),
                 access,
                 answers,

@@ -2,6 +2,7 @@ import { html, useState } from './vendor/preact-htm.js'
 import { kafka, requireDone, storage } from './api.js'
 import { conditions, TopicFindings, useVerdict } from './verdict.js'
 import { Answer, Command, count, Failure, Field, number, operands, Silent, Table, useAnswer } from './parts.js'
+import { Waiting } from './delayed.js'
 import { MirrorMark } from './links.js'
 import { Records } from './records.js'
 import { TopicSubjects } from './schemas.js'
@@ -99,6 +100,7 @@ export function Topic({ name, view = 'records', query }) {
     ${summary.answer ? html`<${Summary} of=${summary.answer.topics[0]} />` : html`<p class="summary"></p>`}
     <${TopicSubjects} topic=${name} />
     <${MirrorMark} topic=${name} />
+    <${Waiting} topic=${name} />
     <${TopicFindings} verdict=${verdict} topic=${name} />
     ${remote && html`<${Findings} findings=${remote.findings} />`}
     <div class="tabs of-topic">${[...VIEWS].map(([id, [label]]) => html`<a href=${`${at}/${id}`} aria-current=${view === id ? 'page' : undefined}>${label}</a>`)}</div>

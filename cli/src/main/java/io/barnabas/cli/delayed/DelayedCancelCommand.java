@@ -1,0 +1,122 @@
+package io.barnabas.cli.delayed;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Confirmation;
+import io.barnabas.cli.shared.Counts;
+import io.barnabas.cli.shared.Failures;
+import io.barnabas.cli.shared.Output;
+import io.barnabas.net.client.BytesText;
+import io.barnabas.net.client.ScheduleMessages.Entry;
+import io.barnabas.net.delay.header.ScheduleHeaders;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AclOperation;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Cancels the waiting records of a key. */
+@Command(
+        name = "cancel",
+        description = "Cancel all waiting records of a key. Fails when there is none.",
+        mixinStandardHelpOptions = true,
+        footer = {"", "Examples:", "  barnabas delayed cancel orders --key remind"})
+final class DelayedCancelCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private Confirmation confirmation;
+
+    @Mixin
+    private Output output;
+
+    @Parameters(paramLabel = "TOPIC", description = "The topic that the records would be delivered to.")
+    private String topic;
+
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            required = true,
+            description = "The records' key; base64:... for a binary one.")
+    private String key;
+
+    /** @param tooLate the records that were due when the cancellation was stored, and may have been delivered */
+    private record Document(boolean dryRun, long cancelled, long tooLate) {}
+
+    @Override
+    public void run() {
+        try (Admin admin = cluster.admin()) {
+            ScheduleClient schedule = new ScheduleClient(cluster, admin, topic);
+            List<Entry> waiting = schedule.list(key, Integer.MAX_VALUE).records();
+            if (waiting.isEmpty()) {
+                print(0, 0);
+                throw new CommandFailedException("no record with the key '" + key + "' is waiting for topic '" + topic
+                        + "'; 'barnabas delayed list " + topic + "' shows those that are");
+            }
+            if (!confirmation.proceed(() -> preview(admin, waiting.size()))) {
+                print(waiting.size(), 0);
+                return;
+            }
+            long cancelledMs = cancel(schedule.scheduleTopic());
+            long tooLate = waiting.stream()
+                    .filter(record -> record.position().attemptMs() <= cancelledMs)
+                    .count();
+            output.messages().println("Cancelled " + Counts.of(waiting.size() - tooLate, "record"));
+            print(waiting.size() - tooLate, tooLate);
+            if (tooLate > 0) {
+                throw new CommandFailedException(Counts.of(tooLate, "record")
+                        + " became due before the cancellation, and may have been delivered");
+            }
+        }
+    }
+
+    private List<String> preview(Admin admin, int count) {
+        Set<AclOperation> allowed = cluster.get(admin.describeTopics(
+                                List.of(topic), new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                        .allTopicNames())
+                .values()
+                .iterator()
+                .next()
+                .authorizedOperations();
+        if (allowed != null && !allowed.contains(AclOperation.WRITE)) {
+            throw new CommandFailedException("this user may not write to topic '" + topic + "'");
+        }
+        return List.of("This cancels " + Counts.of(count, "waiting record") + " of topic " + topic + ".");
+    }
+
+    /** Returns the time at which the cancellation was appended, by the clock that decides when records are due. */
+    private long cancel(String scheduleTopic) {
+        ProducerRecord<byte[], byte[]> request = new ProducerRecord<>(scheduleTopic, BytesText.bytes(key), null);
+        request.headers().add(ScheduleHeaders.CANCEL, new byte[0]);
+        try (Producer<byte[], byte[]> producer = cluster.producer(Map.of(ProducerConfig.ACKS_CONFIG, "all"))) {
+            return producer.send(request).get().timestamp();
+        } catch (ExecutionException e) {
+            throw new CommandFailedException("the cancellation was not acknowledged: " + Failures.line(e), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailedException("interrupted", e);
+        }
+    }
+
+    private void print(long cancelled, long tooLate) {
+        if (output.isJson()) {
+            Output.json(spec.commandLine().getOut(), new Document(confirmation.isDryRun(), cancelled, tooLate));
+        }
+    }
+}

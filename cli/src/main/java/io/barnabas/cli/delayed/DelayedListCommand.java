@@ -1,0 +1,122 @@
+package io.barnabas.cli.delayed;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Controls;
+import io.barnabas.cli.shared.Counts;
+import io.barnabas.cli.shared.Output;
+import io.barnabas.net.client.ScheduleMessages.Entry;
+import io.barnabas.net.client.ScheduleMessages.Page;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Lists the records that wait for their delivery to a topic. */
+@Command(
+        name = "list",
+        description = "List the records that wait for their delivery to a topic, the next one first.",
+        mixinStandardHelpOptions = true,
+        footer = {"", "Examples:", "  barnabas delayed list orders", "  barnabas delayed list orders --key remind"})
+final class DelayedListCommand implements Runnable {
+
+    private static final int CELL_CHARACTERS = 60;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterClient cluster;
+
+    @Mixin
+    private Output output;
+
+    @Parameters(paramLabel = "TOPIC", description = "The topic that the records will be delivered to.")
+    private String topic;
+
+    @Option(names = "--key", paramLabel = "KEY", description = "Only those with this key; base64:... for a binary one.")
+    private @Nullable String key;
+
+    @Option(
+            names = "--max",
+            paramLabel = "N",
+            defaultValue = "100",
+            description = "Show at most so many (default: ${DEFAULT-VALUE}).")
+    private int max;
+
+    /** @param waiting the number of the selected records, of which {@code records} has the first */
+    private record Document(long waiting, List<Map<String, Object>> records) {}
+
+    @Override
+    public void run() {
+        if (max < 0) {
+            throw new ParameterException(spec.commandLine(), "--max cannot be negative");
+        }
+        Page page;
+        try (Admin admin = cluster.admin()) {
+            page = new ScheduleClient(cluster, admin, topic).list(key, max);
+        }
+        if (output.isJson()) {
+            Output.json(
+                    spec.commandLine().getOut(),
+                    new Document(
+                            page.matching(),
+                            page.records().stream()
+                                    .map(DelayedListCommand::object)
+                                    .toList()));
+            return;
+        }
+        if (!page.records().isEmpty()) {
+            boolean anyRefused =
+                    page.records().stream().anyMatch(record -> !record.refusal().isEmpty());
+            output.rows(
+                    spec.commandLine().getOut(),
+                    page.records().stream()
+                            .map(record -> row(record, anyRefused))
+                            .toList());
+        }
+        output.messages()
+                .println(Counts.of(page.matching(), "record") + " waiting"
+                        + (page.records().size() < page.matching()
+                                ? "; --max shows more than these "
+                                        + page.records().size()
+                                : ""));
+    }
+
+    private static Map<String, Object> object(Entry record) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("dueMs", record.dueMs());
+        fields.put("offset", record.position().offset());
+        fields.put("key", record.key());
+        fields.put("value", record.value());
+        fields.put("cut", record.isCut());
+        fields.put("refusal", record.refusal().isEmpty() ? null : record.refusal());
+        return fields;
+    }
+
+    private static Map<String, Object> row(Entry record, boolean withRefusal) {
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("due", Instant.ofEpochMilli(record.dueMs()));
+        row.put("key", record.key() == null ? null : cell(record.key()));
+        row.put("value", record.value() == null ? "(tombstone)" : cell(record.value()));
+        if (withRefusal) {
+            row.put("refusal", record.refusal().isEmpty() ? null : record.refusal());
+        }
+        return row;
+    }
+
+    private static String cell(String text) {
+        String shown = Controls.shown(text).replace("\n", "\\n");
+        return shown.codePointCount(0, shown.length()) <= CELL_CHARACTERS
+                ? shown
+                : shown.substring(0, shown.offsetByCodePoints(0, CELL_CHARACTERS)) + "...";
+    }
+}

@@ -1,0 +1,88 @@
+package io.barnabas.cli.delayed;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Failures;
+import io.barnabas.cli.shared.Pause;
+import io.barnabas.cli.shared.Schedules;
+import io.barnabas.net.client.KafkaConnection;
+import io.barnabas.net.client.ScheduleMessages;
+import io.barnabas.net.client.ScheduleMessages.Entry;
+import io.barnabas.net.client.ScheduleMessages.Page;
+import io.barnabas.net.client.ScheduleMessages.Query;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.message.DescribeProducersResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the leader of a topic's schedule topic for the waiting records. */
+final class ScheduleClient {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final int PAUSE_MS = 100;
+
+    private final ClusterClient cluster;
+    private final Admin admin;
+    private final String scheduleTopic;
+
+    ScheduleClient(ClusterClient cluster, Admin admin, String topic) {
+        this.cluster = cluster;
+        this.admin = admin;
+        this.scheduleTopic = new Schedules(cluster, admin).require(topic);
+    }
+
+    String scheduleTopic() {
+        return scheduleTopic;
+    }
+
+    /** Returns the first {@code max} waiting records of a key, or with null of all keys. */
+    Page list(@Nullable String key, int max) {
+        Page first = ask(new Query(key, null, max));
+        List<Entry> records = new ArrayList<>(first.records());
+        boolean hasMore = !records.isEmpty();
+        while (hasMore && records.size() < Math.min(max, first.matching())) {
+            hasMore = records.addAll(ask(new Query(key, records.getLast().position(), max - records.size()))
+                    .records());
+        }
+        return new Page(first.waiting(), first.refused(), first.matching(), records);
+    }
+
+    /** Tries again while the leader changes, or loads its index. */
+    private Page ask(Query query) {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (true) {
+            try {
+                return askLeader(query);
+            } catch (IOException | RetriableException e) {
+                if (System.nanoTime() - deadline >= 0) {
+                    throw new CommandFailedException("cannot list the waiting records now: " + Failures.line(e), e);
+                }
+                Pause.ofMillis(PAUSE_MS);
+            } catch (ApiException e) {
+                throw new CommandFailedException(String.valueOf(e.getMessage()), e);
+            }
+        }
+    }
+
+    private Page askLeader(Query query) throws IOException {
+        Node leader =
+                cluster.topic(admin, scheduleTopic).partitions().getFirst().leader();
+        if (leader == null || leader.isEmpty()) {
+            throw new IOException("topic '" + scheduleTopic + "' has no leader");
+        }
+        try (KafkaConnection connection = cluster.connect(leader, TIMEOUT)) {
+            return ScheduleMessages.page(connection.call(
+                    ApiKeys.DESCRIBE_PRODUCERS,
+                    ScheduleMessages.VERSION,
+                    ScheduleMessages.request(scheduleTopic, query),
+                    DescribeProducersResponseData.class));
+        }
+    }
+}
