@@ -88,6 +88,20 @@ groups:
         annotations:
           summary: A restore has not finished
           description: Its topics lack records and refuse producers. If 'barnabas restore' does not run any more, repeat it.
+      - alert: DeliveryIsOverdue
+        expr: sum(barnabas_health_findings{kind="delivery_overdue"}) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: Scheduled records are due and not delivered
+          description: They are kept, and delivered when the cause is gone. 'barnabas status' names the topic and the cause.
+      - alert: ScheduledRecordsAreRefused
+        expr: sum(barnabas_health_findings{kind="delivery_refused"}) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: A topic refuses scheduled records
+          description: They are kept and tried again. 'barnabas status' names the topic, and 'barnabas delayed list' the reason.
       - alert: ShutOutNodeCameBack
         expr: sum(barnabas_health_findings{kind="shut_out_node"}) > 0
         labels: { severity: warning }

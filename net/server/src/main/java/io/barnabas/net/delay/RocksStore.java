@@ -11,6 +11,7 @@ import java.util.List;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
 import org.rocksdb.CompressionType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
@@ -20,6 +21,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
@@ -33,6 +35,8 @@ final class RocksStore implements SortedStore, AutoCloseable {
     private static final long ALL_BUFFERS_BYTES = 64L << 20;
     private static final long BUFFER_BYTES = 16L << 20;
     private static final int MAX_OPEN_FILES = 32;
+    private static final int FILTER_BITS_PER_KEY = 10;
+    private static final int MAX_UNWRITTEN_BYTES = 64 << 10;
 
     /** The memory, outside the heap, that all stores of a node share. It must be closed after them. */
     static final class Memory implements AutoCloseable {
@@ -43,9 +47,11 @@ final class RocksStore implements SortedStore, AutoCloseable {
 
         private final LRUCache cache = new LRUCache(CACHE_BYTES);
         private final WriteBufferManager buffers = new WriteBufferManager(ALL_BUFFERS_BYTES, cache);
+        private final BloomFilter filter = new BloomFilter(FILTER_BITS_PER_KEY);
 
         @Override
         public void close() {
+            filter.close();
             buffers.close();
             cache.close();
         }
@@ -55,6 +61,11 @@ final class RocksStore implements SortedStore, AutoCloseable {
     private final Options options;
     private final WriteOptions writes;
     private final RocksDB db;
+
+    /** The changes since the last read. One write of many costs less than many of one. */
+    private final WriteBatch unwritten;
+
+    private int unwrittenBytes;
 
     RocksStore(Path directory, Memory memory) throws IOException {
         Utils.delete(directory.toFile());
@@ -71,8 +82,11 @@ final class RocksStore implements SortedStore, AutoCloseable {
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0)
-                .setTableFormatConfig(
-                        new BlockBasedTableConfig().setBlockCache(memory.cache).setCacheIndexAndFilterBlocks(true));
+                .setTableFormatConfig(new BlockBasedTableConfig()
+                        .setBlockCache(memory.cache)
+                        .setFilterPolicy(memory.filter)
+                        .setPinL0FilterAndIndexBlocksInCache(true)
+                        .setCacheIndexAndFilterBlocks(true));
         try {
             this.db = RocksDB.open(options, directory.toString());
         } catch (RocksDBException e) {
@@ -80,11 +94,28 @@ final class RocksStore implements SortedStore, AutoCloseable {
             throw failure(e).getCause();
         }
         this.writes = new WriteOptions().setDisableWAL(true);
+        this.unwritten = new WriteBatch();
+    }
+
+    private void added(int bytes) throws RocksDBException {
+        unwrittenBytes += bytes;
+        if (unwrittenBytes >= MAX_UNWRITTEN_BYTES) {
+            write();
+        }
+    }
+
+    private void write() throws RocksDBException {
+        if (unwrittenBytes > 0) {
+            db.write(writes, unwritten);
+            unwritten.clear();
+            unwrittenBytes = 0;
+        }
     }
 
     @Override
     public byte @Nullable [] get(byte[] key) {
         try {
+            write();
             return db.get(key);
         } catch (RocksDBException e) {
             throw failure(e);
@@ -94,7 +125,8 @@ final class RocksStore implements SortedStore, AutoCloseable {
     @Override
     public void put(byte[] key, byte[] value) {
         try {
-            db.put(writes, key, value);
+            unwritten.put(key, value);
+            added(key.length + value.length);
         } catch (RocksDBException e) {
             throw failure(e);
         }
@@ -103,7 +135,8 @@ final class RocksStore implements SortedStore, AutoCloseable {
     @Override
     public void delete(byte[] key) {
         try {
-            db.delete(writes, key);
+            unwritten.delete(key);
+            added(key.length);
         } catch (RocksDBException e) {
             throw failure(e);
         }
@@ -112,7 +145,8 @@ final class RocksStore implements SortedStore, AutoCloseable {
     @Override
     public void deleteRange(byte[] from, byte[] to) {
         try {
-            db.deleteRange(writes, from, to);
+            unwritten.deleteRange(from, to);
+            added(from.length + to.length);
         } catch (RocksDBException e) {
             throw failure(e);
         }
@@ -123,7 +157,7 @@ final class RocksStore implements SortedStore, AutoCloseable {
         List<byte[]> keys = new ArrayList<>();
         try (Slice bound = new Slice(to);
                 ReadOptions reads = new ReadOptions().setIterateUpperBound(bound);
-                RocksIterator cursor = db.newIterator(reads)) {
+                RocksIterator cursor = cursor(reads)) {
             for (cursor.seek(from); cursor.isValid() && keys.size() < limit; ) {
                 keys.add(cursor.key());
                 if (keys.size() < limit) {
@@ -137,6 +171,11 @@ final class RocksStore implements SortedStore, AutoCloseable {
         }
     }
 
+    private RocksIterator cursor(ReadOptions reads) throws RocksDBException {
+        write();
+        return db.newIterator(reads);
+    }
+
     private UncheckedIOException failure(RocksDBException e) {
         return new UncheckedIOException(
                 new IOException("the index in " + directory + " has failed: " + e.getMessage(), e));
@@ -145,6 +184,7 @@ final class RocksStore implements SortedStore, AutoCloseable {
     @Override
     public void close() {
         db.close();
+        unwritten.close();
         writes.close();
         options.close();
         try {

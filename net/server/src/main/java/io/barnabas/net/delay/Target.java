@@ -22,8 +22,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.IsolationLevel;
@@ -156,7 +156,7 @@ final class Target {
                 reader(writer.partition()),
                 from,
                 batch -> batch.producerId() == writer.producerId() && batch.producerEpoch() == writer.epoch(),
-                found::add,
+                (origin, _) -> found.add(origin),
                 _ -> found.size() < delivery.missing());
         delivery.scanned(found, scanned.to(), scanned.completeFrom() > from);
     }
@@ -167,7 +167,12 @@ final class Target {
             PartitionReader reader = reader(partition);
             long start = reader.bounds().start();
             long from = Math.max(start, takeover.scanFromOffset(partition, reader.offsetAt(fromMs)));
-            Scanned scanned = scan(reader, from, _ -> true, takeover::found, bytes -> bytes < MAX_TAKEOVER_BYTES);
+            Scanned scanned = scan(
+                    reader,
+                    from,
+                    _ -> true,
+                    (origin, offset) -> takeover.found(origin, partition, offset),
+                    bytes -> bytes < MAX_TAKEOVER_BYTES);
             TopicInfo topic = topic();
             if (scanned.isAtEnd()) {
                 // A copy also has gaps where the original has transaction markers.
@@ -196,7 +201,7 @@ final class Target {
             PartitionReader reader,
             long from,
             Predicate<BatchHeader> wanted,
-            Consumer<Origin> found,
+            ObjLongConsumer<Origin> found,
             LongPredicate goesOn)
             throws IOException {
         long end = reader.end();
@@ -222,7 +227,8 @@ final class Target {
                             budget,
                             batches,
                             header,
-                            entry -> Origin.in(entry.headers()).ifPresent(found));
+                            entry -> Origin.in(entry.headers())
+                                    .ifPresent(origin -> found.accept(origin, entry.offset())));
                 }
                 batches.position(batches.position() + header.sizeInBytes());
                 next = header.nextOffset();

@@ -5,6 +5,7 @@ import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.net.client.RemoteCondition;
 import io.barnabas.net.client.ReplicaCondition;
+import io.barnabas.net.client.ScheduleCondition;
 import io.barnabas.net.client.TaggedFields;
 import io.barnabas.net.health.rules.Disk;
 import io.barnabas.net.health.rules.NodeReport;
@@ -105,6 +106,7 @@ public final class NodeReports {
     static NodeReport read(DescribeLogDirsResponseData response, Map<TopicPartition, Leadership> leaders) {
         List<Disk> disks = new ArrayList<>();
         Map<TopicPartition, NodeReport.Replica> replicas = new HashMap<>();
+        Map<String, ScheduleCondition> schedules = new HashMap<>();
         Map<TopicPartition, RemoteCondition> remote = RemoteCondition.in(response);
         for (DescribeLogDirsResult directory : response.results()) {
             disks.add(disk(directory));
@@ -112,6 +114,7 @@ public final class NodeReports {
                 for (DescribeLogDirsPartition described : topic.partitions()) {
                     if (!described.isFutureKey()) {
                         TopicPartition id = new TopicPartition(topic.name(), described.partitionIndex());
+                        ScheduleCondition.of(described).ifPresent(condition -> schedules.put(topic.name(), condition));
                         replicas.put(
                                 id,
                                 new NodeReport.Replica(
@@ -135,7 +138,7 @@ public final class NodeReports {
                             new TopicPartition(words[0], Integer.parseInt(words[1])),
                             new NodeReport.Replica("", 0, Optional.of(words[2]), Optional.empty(), false));
                 });
-        return new NodeReport(disks, replicas);
+        return new NodeReport(disks, replicas, schedules);
     }
 
     private static Optional<Leadership> leadership(DescribeLogDirsPartition described) {

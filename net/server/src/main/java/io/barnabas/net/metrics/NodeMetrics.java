@@ -91,6 +91,7 @@ public final class NodeMetrics implements MultiCollector {
         directories(all);
         all.addAll(KeyFilterMetrics.of(broker.partitions().replicas()));
         all.addAll(StorageMetrics.of(broker, byPartition));
+        all.addAll(ScheduleMetrics.of(broker.schedules()));
         Family clients =
                 new Family("kafka_server_socket_server_metrics_connection_count", "Connections of clients", "listener");
         connections.forEach((listener, count) -> clients.add(count.getAsInt(), listener));

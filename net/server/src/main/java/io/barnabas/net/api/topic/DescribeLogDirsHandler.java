@@ -130,7 +130,7 @@ public final class DescribeLogDirsHandler
      * high watermark that it knows. Only the leader knows which records the replica has not received at all, and no response
      * of Kafka's has room for that.
      */
-    private static DescribeLogDirsPartition describe(PartitionReplica replica, int version) {
+    private DescribeLogDirsPartition describe(PartitionReplica replica, int version) {
         PartitionReplica.Offsets offsets = replica.offsets();
         ReplicaStatus status = replica.status();
         DescribeLogDirsPartition described = new DescribeLogDirsPartition()
@@ -147,6 +147,8 @@ public final class DescribeLogDirsHandler
                 .addTo(described, version);
         RemoteCondition.of(replica).ifPresent(remote -> remote.addTo(described, version));
         NodeReports.addLeadership(described, replica, version);
+        Optional.ofNullable(broker.schedules().get(replica.topic()))
+                .ifPresent(schedule -> schedule.addTo(described, version));
         return described;
     }
 

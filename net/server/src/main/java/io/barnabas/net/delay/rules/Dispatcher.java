@@ -114,10 +114,12 @@ public final class Dispatcher {
         List<Long> ids = new ArrayList<>();
         long room = Math.min(MAX_BATCH_BYTES, MAX_OPEN_BYTES / waiting.partitions());
         for (Place place : waiting.due(partition, nowMs, MAX_INTENT_RECORDS)) {
-            room -= waiting.get(place.id()).size();
+            WaitingRecords.Stored stored = waiting.find(place.id()).orElseThrow();
+            room -= stored.record().size();
             if (room < 0 && !ids.isEmpty()) {
                 break;
             }
+            waiting.pin(stored);
             ids.add(place.id());
         }
         if (ids.isEmpty()) {

@@ -21,10 +21,12 @@ public sealed interface Note {
     /** Identifies an intent: each has an epoch of its own for the producer that writes to the partition. */
     record Writer(int partition, long producerId, short epoch) {
 
-        /** Belongs to no intent. */
-        static final Writer NONE = new Writer(-1, -1, (short) -1);
-
         private static final int SIZE = Integer.BYTES + Long.BYTES + Short.BYTES;
+
+        /** Returns a writer that belongs to no intent. */
+        static Writer none(int partition) {
+            return new Writer(partition, -1, (short) -1);
+        }
 
         private ByteBuffer write(ByteBuffer out) {
             return out.putInt(partition).putLong(producerId).putShort(epoch);

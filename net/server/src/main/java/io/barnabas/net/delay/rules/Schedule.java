@@ -151,6 +151,7 @@ public final class Schedule {
             Optional<WaitingRecords.Stored> stored = waiting.find(id);
             if (stored.isPresent() && taken.add(id)) {
                 waiting.dequeue(stored.get().record());
+                waiting.pin(stored.get());
                 ids.add(id);
             }
         }

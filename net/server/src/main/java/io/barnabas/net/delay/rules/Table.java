@@ -15,7 +15,7 @@ enum Table {
     CANCELLATIONS,
     /** For a {@link Takeover}: id to the target partition and offset of a delivered record, and the record. */
     DELIVERED,
-    /** For a {@link Takeover}: the ids of waiting records that are in the topic already. */
+    /** For a {@link Takeover}: id to the partition and offset at which a waiting record is in the topic already. */
     FOUND;
 
     static final byte[] NO_VALUE = {};

@@ -1,5 +1,7 @@
 package io.barnabas.net.delay.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -45,16 +48,17 @@ public final class Takeover {
     public OptionalLong scanFromMs(long nowMs) {
         long firstDueMs = IntStream.range(0, schedule.waiting().partitions())
                 .boxed()
-                .flatMap(partition -> schedule.waiting().due(partition, nowMs + MARGIN_MS, 1).stream())
+                .flatMap(partition -> schedule.waiting().queue(partition, Place.FIRST, 1).stream())
                 .mapToLong(Place::timeMs)
                 .min()
                 .orElse(Long.MAX_VALUE);
         boolean hasDelivered = !schedule.openIntents().isEmpty()
                 || !Table.DELIVERED.ids(store, 0, Long.MAX_VALUE, 1).isEmpty();
-        return firstDueMs == Long.MAX_VALUE && !hasDelivered
+        // The scan for missing records must begin before those that clients have written since the failover.
+        long fromMs = hasDelivered ? Math.min(firstDueMs, nowMs) : firstDueMs;
+        return fromMs == Long.MAX_VALUE
                 ? OptionalLong.empty()
-                : OptionalLong.of(
-                        Math.max(0, Math.max(schedule.lastNoteMs(), Math.min(firstDueMs, nowMs)) - MARGIN_MS));
+                : OptionalLong.of(Math.max(0, Math.max(schedule.lastNoteMs(), fromMs) - MARGIN_MS));
     }
 
     /** Returns the offset from which a partition has to be scanned, given the first offset of {@link #scanFromMs}. */
@@ -64,12 +68,17 @@ public final class Takeover {
     }
 
     /** Takes a delivered record that the scan has found. */
-    public void found(Origin origin) {
+    public void found(Origin origin, int partition, long offset) {
         if (schedule.waiting()
                 .find(origin.id())
                 .filter(stored -> stored.record().origin().equals(origin))
                 .isPresent()) {
-            store.put(Table.FOUND.key(origin.id()), Table.NO_VALUE);
+            store.put(
+                    Table.FOUND.key(origin.id()),
+                    ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+                            .putInt(partition)
+                            .putLong(offset)
+                            .array());
         }
         if (delivered(origin.id())
                 .filter(known -> known.record().origin().equals(origin))
@@ -88,7 +97,7 @@ public final class Takeover {
         List<Long> found = Table.FOUND.ids(store, nextFoundId, Long.MAX_VALUE, WaitingRecords.PAGE);
         if (!found.isEmpty()) {
             nextFoundId = found.getLast() + 1;
-            return List.of(new Note.Outcome(Note.Writer.NONE, -1, found, List.of()));
+            return outcomes(found);
         }
         List<Note> notes = nextMissing();
         if (notes.isEmpty() && !isFinished) {
@@ -99,6 +108,22 @@ public final class Takeover {
                     .forEach(intent -> notes.add(new Note.Outcome(intent.writer(), -1, List.of(), List.of())));
             notes.add(new Note.Checkpoint(lineage));
         }
+        return notes;
+    }
+
+    /** Notes where records were found, since the next takeover may miss them there. */
+    private List<Note> outcomes(List<Long> found) {
+        Map<Integer, List<Long>> ids = new TreeMap<>();
+        Map<Integer, Long> fromOffsets = new HashMap<>();
+        for (long id : found) {
+            ByteBuffer place = ByteBuffer.wrap(requireNonNull(store.get(Table.FOUND.key(id))));
+            int partition = place.getInt();
+            ids.computeIfAbsent(partition, _ -> new ArrayList<>()).add(id);
+            fromOffsets.merge(partition, place.getLong(), Math::min);
+        }
+        List<Note> notes = new ArrayList<>();
+        ids.forEach((partition, delivered) -> notes.add(new Note.Outcome(
+                Note.Writer.none(partition), requireNonNull(fromOffsets.get(partition)), delivered, List.of())));
         return notes;
     }
 

@@ -2,13 +2,15 @@ package io.barnabas.net.delay.rules;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * The index of the records that wait: by id, by key, and in one queue for each target partition, so that a partition that takes
- * no records holds up no other. Only counters and the heads of the queues are in memory.
+ * no records holds up no other. Only counters, the heads of the queues and the records of intents are in memory.
  */
 final class WaitingRecords {
 
@@ -21,6 +23,9 @@ final class WaitingRecords {
 
     /** For each queue, a place before which it has no record. Searches begin there, and so skip the deleted keys. */
     private final Place[] heads;
+
+    /** The records of intents, each of which is needed several times in a row. */
+    private final Map<Long, Stored> pinned = new HashMap<>();
 
     private long count;
     private long refused;
@@ -48,7 +53,16 @@ final class WaitingRecords {
         return bytes;
     }
 
+    /** Keeps a record in memory until it is removed. */
+    void pin(Stored stored) {
+        pinned.put(stored.record().id(), stored);
+    }
+
     Optional<Stored> find(long id) {
+        Stored known = pinned.get(id);
+        if (known != null) {
+            return Optional.of(known);
+        }
         return Optional.ofNullable(store.get(Table.RECORDS.key(id)))
                 .map(ByteBuffer::wrap)
                 .map(in -> new Stored(in.getLong(), Scheduled.read(in)));
@@ -75,6 +89,7 @@ final class WaitingRecords {
 
     /** Sets the offset of a record's newest copy. */
     void move(long offset, Scheduled record) {
+        pinned.remove(record.id());
         store.put(
                 Table.RECORDS.key(record.id()),
                 record.write(ByteBuffer.allocate(Long.BYTES + record.size()).putLong(offset))
@@ -87,6 +102,7 @@ final class WaitingRecords {
 
     /** Removes a record that is in no queue. */
     void remove(Scheduled record) {
+        pinned.remove(record.id());
         store.delete(Table.RECORDS.key(record.id()));
         if (record.key() != null) {
             store.delete(keyEntry(record.key(), record.id()));

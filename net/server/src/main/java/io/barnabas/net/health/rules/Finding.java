@@ -35,6 +35,8 @@ public record Finding(
         LINK_BEHIND,
         LINK_STOPPED,
         LINK_PROBLEM,
+        DELIVERY_OVERDUE,
+        DELIVERY_REFUSED,
         /** A problem of the connection from a command to the nodes, or a kind of a later release. */
         @JsonEnumDefaultValue
         OTHER

@@ -1,13 +1,20 @@
 package io.barnabas.net.health.rules;
 
+import io.barnabas.net.client.ScheduleCondition;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** The answer of one node: the state of its log directories and of its replicas. */
-public record NodeReport(List<Disk> disks, Map<TopicPartition, Replica> replicas) {
+/** The answer of one node: the state of its log directories, of its replicas, and of the schedule topics that it leads. */
+public record NodeReport(
+        List<Disk> disks, Map<TopicPartition, Replica> replicas, Map<String, ScheduleCondition> schedules) {
+
+    /** Creates the answer of a node that leads no schedule topic. */
+    public NodeReport(List<Disk> disks, Map<TopicPartition, Replica> replicas) {
+        this(disks, replicas, Map.of());
+    }
 
     /**
      * One replica.

@@ -1,0 +1,34 @@
+package io.barnabas.net.health.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.net.client.ScheduleCondition;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ScheduleFindingsTest {
+
+    private static List<Finding> findings(ScheduleCondition condition) {
+        return ScheduleFindings.of(Map.of(2, new NodeReport(List.of(), Map.of(), Map.of("later.orders", condition))));
+    }
+
+    @Test
+    void aShortDelayIsNoFinding() {
+        assertThat(findings(new ScheduleCondition(5, 0, 9, 29_999, false, "the leader loads the schedule")))
+                .isEmpty();
+    }
+
+    @Test
+    void overdueAndRefusedRecordsAreReportedWithTheirTopicAndCause() {
+        assertThat(findings(new ScheduleCondition(5, 2, 9, 45_000, false, "a transaction is open")))
+                .extracting(Finding::text)
+                .containsExactly(
+                        "The delivery of scheduled records to topic orders is 45 s behind: a transaction is open.",
+                        "Topic orders has refused 2 scheduled records.");
+        assertThat(findings(new ScheduleCondition(0, 0, 9, 0, true, "the index has failed")))
+                .extracting(Finding::text)
+                .containsExactly(
+                        "The delivery of scheduled records to topic orders has stopped: the index has failed.");
+    }
+}
