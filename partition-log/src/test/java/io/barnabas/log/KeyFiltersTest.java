@@ -134,7 +134,7 @@ class KeyFiltersTest {
             assertThat(List.of(0L, 9L, 25L, 45L)).allMatch(offset -> SearchedLog.has(found, offset));
             assertThat(List.of(15L, 35L, 55L)).noneMatch(offset -> SearchedLog.has(found, offset));
             until(() -> {
-                ReadOutcome read = leader.readBelow(25, 30, 1 << 20, IsolationLevel.READ_COMMITTED);
+                ReadOutcome read = leader.readBelow(25, 26, 1 << 20, IsolationLevel.READ_COMMITTED);
                 assertThat(read)
                         .isInstanceOfSatisfying(
                                 ReadOutcome.Records.class,

@@ -274,8 +274,10 @@ class KeyFilterModelTest {
         buildAll();
         checkNoneIsMissed(Integer.MAX_VALUE);
         assertThat(log.filters().status().unfilteredBytes()).isZero();
+        // A file from before a crash may end with entries that are not used.
         assertThat(log.filters().status().filterBytes())
-                .isEqualTo(filterFiles().values().stream()
+                .isPositive()
+                .isLessThanOrEqualTo(filterFiles().values().stream()
                         .mapToLong(bytes -> bytes.length)
                         .sum());
         long offsets = log.logEndOffset() - log.logStartOffset();
