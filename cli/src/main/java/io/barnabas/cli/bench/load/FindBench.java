@@ -31,7 +31,7 @@ public final class FindBench {
     private static final int LIMIT = 10;
 
     /** The filters count as built when a search has not become cheaper for this long. */
-    private static final long SETTLED_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long SETTLED_NS = TimeUnit.SECONDS.toNanos(60);
 
     /** They also do when a search reads no more than this of each partition. */
     private static final long UNFILTERED_BYTES = 8 << 20;

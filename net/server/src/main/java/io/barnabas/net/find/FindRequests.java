@@ -123,11 +123,11 @@ public final class FindRequests {
         LeaderPart part;
         try {
             part = new LeaderPart(keys.of(request, context.access()), context.clientId());
-        } catch (RegistryException e) {
+        } catch (RegistryException | IOException e) {
             return Answer.refused(
-                    e.error().status(),
-                    "the key cannot be encoded with the schemas of " + topic.name() + "-key; name another key format"
-                            + " to search without them: " + e.getMessage());
+                    e instanceof RegistryException refusal ? refusal.error().status() : 503,
+                    "the schemas of " + topic.name() + "-key cannot be read: " + Causes.message(e)
+ + "; the key format text needs none");
         } catch (IllegalArgumentException e) {
             return Answer.refused(400, Causes.message(e));
         }

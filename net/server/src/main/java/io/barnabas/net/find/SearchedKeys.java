@@ -1,5 +1,6 @@
 package io.barnabas.net.find;
 
+import java.io.IOException;
 import io.barnabas.net.find.rules.FindRequest;
 import io.barnabas.net.find.rules.KeyFormat;
 import io.barnabas.net.schema.SchemaRegistry;
@@ -19,9 +20,10 @@ record SearchedKeys(SchemaRegistry registry) {
     /**
      * Returns the encodings of a request's key; none when it has no key. May wait for the registry.
      *
+     * @throws IOException when the registry cannot be read; an unknown version would hide the newest records
      * @throws IllegalArgumentException when no schema can encode a key that needs one
      */
-    List<byte[]> of(FindRequest request, Access access) {
+    List<byte[]> of(FindRequest request, Access access) throws IOException {
         String key = request.key();
         if (key == null) {
             return List.of();
@@ -32,7 +34,7 @@ record SearchedKeys(SchemaRegistry registry) {
         String subject = request.topic() + "-key";
         String failure = "subject '" + subject + "' has no schema";
         List<Resolver.Resolved> versions = format.usesSchemas()
-                ? registry.resolver().resolveAll(Subject.parse(subject), SchemaRegistry.rights(access))
+                ? registry.currentResolver().resolveAll(Subject.parse(subject), SchemaRegistry.rights(access))
                 : List.of();
         for (Resolver.Resolved version : versions) {
             try {

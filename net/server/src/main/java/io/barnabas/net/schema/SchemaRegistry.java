@@ -129,6 +129,11 @@ public final class SchemaRegistry {
         return new Resolver(view.current().state(), parsers);
     }
 
+    /** Returns a resolver as {@link #resolver} does, but fails rather than miss a schema. */
+    public Resolver currentResolver() throws IOException {
+        return new Resolver(view.catchUp().state(), parsers);
+    }
+
     TopicView<RegistryImage> view() {
         return view;
     }
