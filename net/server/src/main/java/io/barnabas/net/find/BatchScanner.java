@@ -16,6 +16,7 @@ import io.barnabas.net.find.rules.RecordMatcher;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -200,10 +201,9 @@ final class BatchScanner {
     private void awaitDownload(PartitionReplica replica, long offset, long sinceNs, String reason)
             throws SearchStoppedException {
         requireLeader(replica);
-        boolean fails =
-                replica.remoteStatus().flatMap(RemoteStatus::readFailure).isPresent();
-        if (System.nanoTime() - sinceNs > (fails ? FAILING_DOWNLOAD_NS : DOWNLOAD_NS)) {
-            throw new SearchStoppedException(Reason.REMOTE_STORAGE, reason);
+        Optional<String> failure = replica.remoteStatus().flatMap(RemoteStatus::readFailure);
+        if (System.nanoTime() - sinceNs > (failure.isPresent() ? FAILING_DOWNLOAD_NS : DOWNLOAD_NS)) {
+            throw new SearchStoppedException(Reason.REMOTE_STORAGE, failure.orElse(reason));
         }
         awaitReadable(replica, offset);
     }

@@ -21,17 +21,19 @@ import io.barnabas.net.schema.rules.RegistryException;
 import io.barnabas.net.security.quota.ClientQuotas;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -127,7 +129,7 @@ public final class FindRequests {
             return Answer.refused(
                     e instanceof RegistryException refusal ? refusal.error().status() : 503,
                     "the schemas of " + topic.name() + "-key cannot be read: " + Causes.message(e)
- + "; the key format text needs none");
+                            + "; the key format text needs none");
         } catch (IllegalArgumentException e) {
             return Answer.refused(400, Causes.message(e));
         }
@@ -137,30 +139,33 @@ public final class FindRequests {
                 .put(partition, below));
         Visitor visitor =
                 new Visitor(context.login().principal(), context.remote().getAddress());
-        Queue<Supplier<Findings>> pending = new ArrayDeque<>();
-        byLeader.forEach((leader, led) ->
-                pending.add(ask(leader, led, visitor, new Question(request.at(Cursor.text(led)), part))));
-        Findings all = Findings.NONE;
-        while (!pending.isEmpty()) {
-            all = all.merge(pending.remove().get(), request.options().limit());
+        // Each answer is merged when it arrives, so that a search holds only one while it waits for a slow leader.
+        AtomicReference<Findings> all = new AtomicReference<>(Findings.NONE);
+        BinaryOperator<Findings> merge =
+                (one, other) -> one.merge(other, request.options().limit());
+        try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
+            byLeader.entrySet().stream()
+                    .map(led -> CompletableFuture.runAsync(
+                            () -> all.accumulateAndGet(
+                                    ask(led.getKey(), led.getValue(), visitor, request, part), merge),
+                            askers))
+                    .toList()
+                    .forEach(CompletableFuture::join);
         }
-        return Answer.of(all);
+        return Answer.of(Objects.requireNonNull(all.get()));
     }
 
-    /** Sends a question to a leader, and returns the wait for its findings. */
-    private Supplier<Findings> ask(int leader, Map<Integer, Long> led, Visitor visitor, Question question) {
+    /** Asks a leader to search its partitions, and waits for the findings. */
+    private Findings ask(int leader, Map<Integer, Long> led, Visitor visitor, FindRequest request, LeaderPart part) {
         Optional<NodeInfo> node = broker.quorum().image().node(leader);
         if (node.isEmpty()) {
-            return () -> Findings.failed(led, Reason.NO_LEADER, "there is no leader now");
+            return Findings.failed(led, Reason.NO_LEADER, "there is no leader now");
         }
-        Duration timeout = GRACE.plusMillis(question.request().options().timeoutMs());
+        ApiMessage question = FindMessages.request(new Question(request.at(Cursor.text(led)), part));
+        Duration timeout = GRACE.plusMillis(request.options().timeoutMs());
         CompletableFuture<ApiMessage> response = broker.peers()
-                .ask(node.get(), visitor, FindMessages.VERSION, FindMessages.request(question), timeout)
+                .ask(node.get(), visitor, FindMessages.VERSION, question, timeout)
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        return () -> findingsIn(response, leader, led);
-    }
-
-    private static Findings findingsIn(CompletableFuture<ApiMessage> response, int leader, Map<Integer, Long> led) {
         try {
             Answer answer = FindMessages.answerIn(response.join()).orElse(null);
             if (answer == null) {

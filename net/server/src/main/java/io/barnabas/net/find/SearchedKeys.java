@@ -1,6 +1,5 @@
 package io.barnabas.net.find;
 
-import java.io.IOException;
 import io.barnabas.net.find.rules.FindRequest;
 import io.barnabas.net.find.rules.KeyFormat;
 import io.barnabas.net.schema.SchemaRegistry;
@@ -10,6 +9,7 @@ import io.barnabas.net.schema.format.SchemaId;
 import io.barnabas.net.schema.rules.Resolver;
 import io.barnabas.net.schema.rules.Subject;
 import io.barnabas.net.security.access.Access;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
