@@ -72,7 +72,7 @@ class UniformRunsTest {
                         "group.consumer.heartbeat.interval.ms", "200",
                         "group.share.heartbeat.interval.ms", "200"));
         Files.writeString(directory.resolve("lines"), "a\nb\nc\n");
-        Files.writeString(directory.resolve("keyed"), "4711:open\n");
+        Files.writeString(directory.resolve("account"), "4711:open\n");
         Files.writeString(directory.resolve("keyed"), "a:1\nb:2\nc:3\n");
         Files.writeString(directory.resolve("int.avsc"), "\"int\"");
         Files.writeString(directory.resolve("long.avsc"), "\"long\"");
@@ -86,7 +86,7 @@ class UniformRunsTest {
         produce reminders DIR/keyed --key-separator : --at +1d
         config set nodes log.retention.ms=30d
         produce orders DIR/lines --partition 0
-        produce paid DIR/keyed --key-separator : --partition 1
+        produce paid DIR/account --key-separator : --partition 1
         group reset-offsets billing --topic orders:0 --to-offset 1
         group reset-offsets workers --share --topic orders --to-earliest
         config set group:workers errors.deadletterqueue.topic.name=dlq.workers
