@@ -193,6 +193,34 @@ class DelayedDeliveryTest {
         awaitRecords("paid", "0=committed");
     }
 
+    @Test
+    void aRecordThatTheTopicRefusesLaterStaysAndHoldsUpNoOther() throws Exception {
+        CLUSTER.succeed("topic create shrunk --partitions 1 --config delay.enable=true");
+        String large = "v".repeat(5_000);
+
+        // The open transaction keeps the records back until the setting is in force.
+        try (var producer = producer(Map.of("transactional.id", "shrinker"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            for (String value : List.of("first", large, "last")) {
+                producer.send(record("later.shrunk", value.substring(0, 1), value, ScheduleHeaders.AFTER, "1ms"))
+                        .get();
+            }
+            CLUSTER.succeed("config set topic:shrunk max.message.bytes=1000");
+            await().atMost(TIMEOUT).until(() -> run(large, "produce shrunk").exit() != 0);
+            producer.commitTransaction();
+        }
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() ->
+                        assertThat(run("", "status").out()).contains("Topic shrunk has refused 1 scheduled record"));
+        assertThat(CLUSTER.read(new TopicPartition("shrunk", 0)))
+                .map(record -> record.substring(record.indexOf('=') + 1))
+                .endsWith("first", "last");
+        assertThat(CLUSTER.succeed("delayed list shrunk --output json")).contains("max.message.bytes");
+        assertThat(CLUSTER.succeed("delayed cancel shrunk --key v")).contains("Cancelled 1 record");
+    }
+
     private static void awaitRecords(String topic, String... records) {
         await().atMost(TIMEOUT)
                 .untilAsserted(() ->

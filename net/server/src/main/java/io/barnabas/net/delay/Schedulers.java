@@ -151,12 +151,14 @@ public final class Schedulers implements AutoCloseable {
     @Override
     public void close() {
         Thread last;
+        MetadataQuorum.Subscription begun;
         synchronized (this) {
             isClosed = true;
             last = supervisor;
-            if (subscription != null) {
-                subscription.close();
-            }
+            begun = subscription;
+        }
+        if (begun != null) {
+            begun.close();
         }
         wake.release();
         try {
