@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
             "  barnabas chaos run --scenario kill-to-the-last --nodes 5 --duration 4m",
             "  barnabas chaos run --scenario balance --duration 4m",
             "  barnabas chaos run --scenario bucket --duration 2m",
-            "  barnabas chaos run --scenario delayed --duration 2m",
+            "  barnabas chaos run --scenario delayed --duration 140s",
             "  barnabas chaos run --scenario upgrade --upgrade-from barnabas-0.1.0 --duration 3m",
             "  barnabas chaos run --scenario power-loss-all --duration 30s --node-config log.flush=async"
         })
