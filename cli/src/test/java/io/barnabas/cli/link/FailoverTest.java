@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.Run;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -139,6 +142,38 @@ class FailoverTest {
         STANDBY.write(partition, 11, 12);
         assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("move to cluster");
         assertThat(STANDBY.succeed("link failover drained --drain")).contains("Nothing is lost", "failed over before");
+    }
+
+    @Test
+    void aDrainMovesTheWaitingRecordsWhileTheSourceDelivers() throws Exception {
+        TopicPartition partition = new TopicPartition("timed", 0);
+        SOURCE.succeed("topic create timed --partitions 1 --config delay.enable=true");
+        STANDBY.succeed("link create timed --topic timed --from " + SOURCE.bootstrap());
+        List<String> values = IntStream.range(0, 100).mapToObj(String::valueOf).toList();
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", SOURCE.bootstrap()), new StringSerializer(), new StringSerializer())) {
+            producer.send(scheduled("tomorrow", "24h"));
+            values.forEach(value -> producer.send(scheduled(value, Integer.parseInt(value) * 25 + "ms")));
+        }
+        until(() -> !STANDBY.read(partition).isEmpty());
+
+        assertThat(STANDBY.succeed("link failover timed --drain")).contains("2 topics", "Nothing is lost");
+
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", STANDBY.bootstrap()), new StringSerializer(), new StringSerializer())) {
+            producer.send(scheduled("last", "0ms")).get();
+        }
+        until(() -> STANDBY.read(partition).size() > values.size());
+        assertThat(STANDBY.read(partition).stream().map(record -> record.substring(record.indexOf('=') + 1)))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(values.stream(), Stream.of("last")).toList());
+        assertThat(STANDBY.succeed("delayed list timed")).contains("tomorrow");
+    }
+
+    private static ProducerRecord<String, String> scheduled(String key, String delay) {
+        ProducerRecord<String, String> record = new ProducerRecord<>("later.timed", key, key);
+        record.headers().add("barnabas.deliver.after", delay.getBytes(StandardCharsets.UTF_8));
+        return record;
     }
 
     /** A group with a member on the standby does not get the source's offsets. */

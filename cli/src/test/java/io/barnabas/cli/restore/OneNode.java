@@ -167,7 +167,12 @@ final class OneNode implements AutoCloseable {
     }
 
     Run status() {
-        return Run.of("status", "--bootstrap-server", address(0));
+        return run("status");
+    }
+
+    Run run(String... command) {
+        return Run.of(Stream.concat(Stream.of(command), Stream.of("--bootstrap-server", address(0)))
+                .toArray(String[]::new));
     }
 
     void backUpTo(Path store) throws Exception {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.follow.Copies;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -70,6 +73,37 @@ class TopicRestoreTest {
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> cluster.restore(store, "--dry-run").out().contains("Would restore 1 topic,"));
         cluster.set(Target.ALL_NODES, "storage.backup.interval.ms", "1000");
+    }
+
+    @Test
+    void aTopicComesBackWithItsWaitingRecordsUnderAnotherName() throws Exception {
+        TopicPartition timed = cluster.tiered("timed", 1, Map.of("delay.enable", "true"));
+        schedule("timed", "delivered", "0ms");
+        schedule("timed", "waiting", "24h");
+        await().atMost(Duration.ofMinutes(1)).until(() -> cluster.read(timed).size() == 1);
+        cluster.awaitUploaded(timed);
+        cluster.awaitUploaded(new TopicPartition("later.timed", 0));
+        OneNode.awaitBackup(store);
+
+        Run run = cluster.restore(store, "--topic", "timed", "--as", "retimed", "--config", "retention.ms=1h");
+
+        assertThat(run.exit()).as("%s", run).isZero();
+        assertThat(cluster.setting(Copies.resource("later.retimed"), "retention.ms"))
+                .isEqualTo("-1");
+        schedule("retimed", "last", "0ms");
+        TopicPartition copy = new TopicPartition("retimed", 0);
+        await().atMost(Duration.ofMinutes(1)).until(() -> cluster.read(copy).size() > 1);
+        assertThat(cluster.read(copy).stream().map(record -> record.split(" ", 3)[1]))
+                .containsExactly("delivered=0ms", "last=0ms");
+        assertThat(cluster.run("delayed", "list", "retimed").out()).contains("waiting");
+    }
+
+    private static void schedule(String topic, String key, String delay) throws Exception {
+        ProducerRecord<String, String> record = new ProducerRecord<>("later." + topic, key, delay);
+        record.headers().add("barnabas.deliver.after", delay.getBytes(StandardCharsets.UTF_8));
+        try (KafkaProducer<String, String> producer = cluster.producer(Map.of())) {
+            producer.send(record).get();
+        }
     }
 
     @Test
