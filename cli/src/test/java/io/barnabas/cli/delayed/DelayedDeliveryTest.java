@@ -54,6 +54,9 @@ class DelayedDeliveryTest {
         CLUSTER.succeed("topic create orders --partitions 1");
         assertThat(refused("a", "orders --at +1h")).contains("delay.enable=true");
         assertThat(refused("a", "later.orders")).contains("delay.enable=true");
+        try (var producer = producer(Map.of("max.block.ms", "300"))) {
+            assertThatThrownBy(() -> producer.partitionsFor("later.orders")).hasMessageContaining("not present");
+        }
         CLUSTER.succeed("config set topic:orders delay.enable=true");
 
         produce("remind:1\nremind:2\nexpire:3", "orders --key-separator : --at +1h");
@@ -98,7 +101,8 @@ class DelayedDeliveryTest {
         assertThat(CLUSTER.succeed("topic delete bills --dry-run")).contains("never delivered");
         CLUSTER.succeed("topic delete bills");
         CLUSTER.succeed("topic create bills --partitions 1 --config delay.enable=true");
-        assertThat(waiting("bills")).isEmpty();
+        // A node may know the earlier topics of these names for a moment longer.
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(waiting("bills")).isEmpty());
     }
 
     @Test
