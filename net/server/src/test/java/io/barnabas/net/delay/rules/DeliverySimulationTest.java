@@ -23,18 +23,22 @@ class DeliverySimulationTest {
 
     private static final int STEPS = 2_500;
 
+    /** The rarest occurs in one run of twenty, so the search goes on until it has seen them all. */
+    private static final List<String> HARD_CASES =
+            List.of("Carried", "trim", "Duplicate", "OutOfOrder", "Fenced", "refused", "found by a scan");
+
+    private static final int MAX_RUNS = 1_000;
+
     @Test
     void everyRecordIsDeliveredOnceAndNeverEarly() {
         SplittableRandom seeds = new SplittableRandom(Seeds.draw());
         Set<String> events = new HashSet<>();
-        for (int run = 0; run < Seeds.bound(30, 120); run++) {
+        for (int run = 0; run < Seeds.bound(20, 120) || (run < MAX_RUNS && !events.containsAll(HARD_CASES)); run++) {
             SimulatedCluster cluster = run(seeds.split(), run % 2 == 1);
             check(cluster);
             events.addAll(cluster.events.keySet());
         }
-        assertThat(events)
-                .as("the runs reach the hard cases")
-                .contains("Carried", "trim", "Duplicate", "OutOfOrder", "Fenced", "refused", "found by a scan");
+        assertThat(events).as("the runs reach the hard cases").containsAll(HARD_CASES);
     }
 
     private static SimulatedCluster run(SplittableRandom random, boolean failsOver) {
