@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two clusters go through docs/failover.md: its commands are typed as they stand, and must print what the page shows. */
 @Tag("cluster")
+@Tag("in-turn")
 class FailoverPageTest {
 
     private static final String PAGE = "failover.md";

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each measurement, tiny, on a cluster of three real nodes. */
 @Tag("cluster")
+@Tag("in-turn")
 class BenchIT {
 
     @AutoClose
