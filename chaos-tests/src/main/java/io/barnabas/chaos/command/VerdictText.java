@@ -42,7 +42,9 @@ final class VerdictText {
                             ? "BROKEN"
                             : !judgement.undecided().isEmpty()
                                     ? "undecided"
-                                    : judgement.checked() == 0 ? "not tried" : "kept",
+                                    : judgement.checked() > 0
+                                            ? "kept"
+                                            : judgement.figures().isEmpty() ? "not tried" : "measured",
                     judgement.promise(),
                     judgement.checked());
             judgement.figures().forEach(figure -> out.println("    " + figure));
