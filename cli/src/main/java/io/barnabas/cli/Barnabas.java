@@ -192,7 +192,7 @@ public final class Barnabas implements Callable<Integer> {
         commandLine.setExecutionExceptionHandler((failure, command, parsed) -> {
             if (Shutdown.isUnderWay()) {
                 // The user pressed Ctrl-C, and what the command used went away beneath it.
-                return CommandLine.ExitCode.SOFTWARE;
+                return command.getCommandSpec().exitCodeOnExecutionException();
             }
             Optional<OutputException> unheard = OutputException.behind(failure);
             if (unheard.filter(OutputException::isReaderGone).isPresent()) {
@@ -203,7 +203,7 @@ public final class Barnabas implements Callable<Integer> {
             if (root.verbose) {
                 failure.printStackTrace(command.getErr());
             }
-            return CommandLine.ExitCode.SOFTWARE;
+            return command.getCommandSpec().exitCodeOnExecutionException();
         });
         return commandLine;
     }

@@ -25,6 +25,8 @@ import picocli.CommandLine.Spec;
             "Print the latest committed value of a key: by offset within a partition, by timestamp between partitions.",
             "The exit code is 1 when the key has no record or a tombstone, and 3 when the search fails or is incomplete."
         },
+        // The usual exit code of a failure would tell a script that the key has no value.
+        exitCodeOnExecutionException = Searching.INCOMPLETE,
         mixinStandardHelpOptions = true,
         footer = {
             "",
@@ -62,13 +64,7 @@ public final class GetCommand implements Callable<Integer> {
         FindRequest request = Searching.request(
                 spec.commandLine(),
                 () -> new FindRequest(topic, key, searching.keyFormat(), searching.options(1, null)));
-        try {
-            return print(new FindClient(cluster).find(request));
-        } catch (CommandFailedException | KafkaException e) {
-            // The usual exit code of a failure would tell a script that the key has no value.
-            spec.commandLine().getErr().println("barnabas: " + Controls.shown(Failures.line(e)));
-            return Searching.INCOMPLETE;
-        }
+        return print(new FindClient(cluster).find(request));
     }
 
     private int print(Findings findings) {
@@ -96,6 +92,7 @@ public final class GetCommand implements Callable<Integer> {
         try (Decoder decoder = decoding.open(cluster, spec.commandLine())) {
             printing.printValue(spec.commandLine().getOut(), Searching.record(topic, latest), decoder);
         }
+        spec.commandLine().getOut().flush();
         return ExitCode.OK;
     }
 }
