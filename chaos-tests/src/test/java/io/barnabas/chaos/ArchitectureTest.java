@@ -45,11 +45,11 @@ class ArchitectureTest {
             services    | metrics         | health balance kafka config client security.access tls link.status link.report
                         | balance         | kafka config client text (root)
                         | health          | backup kafka config client security.access text link.status link.report
+                        | find            | schema kafka client security.access security.login security.quota text (root)
+                        |                 | schema.rules schema.format backup config
                         | backup          | kafka storage config client security.access (root)
                         | delay           | topic kafka config client delay.header (root)
                         | delay.intake    | schema kafka config delay.header text
-                        | find            | schema kafka client security.access security.login security.quota text (root)
-                        |                 | schema.rules schema.format
                         | schema          | topic kafka mirror config security.access (root) schema.cache schema.rules
                         |                 | schema.format
                         | share           | topic kafka config

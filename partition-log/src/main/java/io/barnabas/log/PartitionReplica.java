@@ -108,6 +108,14 @@ public interface PartitionReplica {
         return read(offset, maxBytes, true, isolation);
     }
 
+    /**
+     * Returns the offset from which on no record can have made compaction remove an older one so far; 0 when the log is not
+     * compacted. It is at most the last stable offset.
+     */
+    default long compactionLimit() {
+        return 0;
+    }
+
     /** Reads batches up to the high watermark. */
     default ReadOutcome read(long offset, int maxBytes, boolean atLeastOne) {
         return read(offset, maxBytes, atLeastOne, IsolationLevel.READ_UNCOMMITTED);

@@ -1,16 +1,12 @@
 package io.barnabas.cli.records;
 
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.cli.shared.Controls;
-import io.barnabas.cli.shared.Failures;
 import io.barnabas.net.find.rules.FindRequest;
 import io.barnabas.net.find.rules.Findings;
 import io.barnabas.net.find.rules.Match;
 import io.barnabas.net.text.Words;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
-import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;

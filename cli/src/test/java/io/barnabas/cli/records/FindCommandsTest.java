@@ -10,6 +10,9 @@ import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.net.node.Node;
 import io.barnabas.net.node.settings.NodeConfig;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -118,6 +121,31 @@ class FindCommandsTest {
     }
 
     @Test
+    void aValueThatCannotBePrintedIsNotTakenForAMissingKey() {
+        StringWriter broken = new StringWriter() {
+            @Override
+            public void flush() {
+                if (getBuffer().length() > 0) {
+                    getBuffer().setLength(0);
+                    throw new UncheckedIOException(new IOException("No space left on device"));
+                }
+            }
+        };
+
+        Run run =
+                Run.of(broken, new StringWriter(), "get", "orders", "anna", "--bootstrap-server", cluster.bootstrap());
+
+        assertNoValue(run, 3, "No space left");
+    }
+
+    @Test
+    void aTopicThatIsBeingRestoredIsNotSearched() {
+        succeed("topic create restored --partitions 1 --config follows=restore:abc/restored");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertNoValue(run("get restored anna"), 3, "is being restored"));
+    }
+
+    @Test
     void onlyCommittedTransactionsAreFound() throws Exception {
         succeed("topic create payments --partitions 1");
         try (Producer<byte[], byte[]> producer = producer(Map.of("transactional.id", "payer"))) {
@@ -136,6 +164,11 @@ class FindCommandsTest {
 
             assertThat(found.out()).isEqualTo("committed,");
             assertThat(found.err()).contains("A transaction is open in partition 0");
+
+            try (Producer<byte[], byte[]> plain = producer(Map.of())) {
+                send(plain, new ProducerRecord<>("payments", "p".getBytes(UTF_8), "later".getBytes(UTF_8)));
+            }
+            assertNoValue(run("get payments p --timeout 2s"), 3, "a newer one may exist");
             producer.abortTransaction();
         }
     }

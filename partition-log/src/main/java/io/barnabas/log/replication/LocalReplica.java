@@ -538,6 +538,18 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     }
 
     @Override
+    public long compactionLimit() {
+        if (!config.compaction().enabled()) {
+            return 0;
+        }
+        // The newest segment is never compacted on the disk, but parts of it may be uploaded already.
+        long limit = Math.max(
+                segments().map(SegmentLog::newestBase).orElse(0L),
+                remoteStatus().map(RemoteStatus::endOffset).orElse(0L));
+        return Math.min(limit, offsets().lastStableOffset());
+    }
+
+    @Override
     public OffsetRange lastCandidates(SearchTerm term, long fromOffset, long toOffset) {
         return filters.lastCandidates(term, new OffsetRange(fromOffset, toOffset));
     }

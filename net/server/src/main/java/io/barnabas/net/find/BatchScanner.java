@@ -7,6 +7,7 @@ import io.barnabas.log.ReadOutcome;
 import io.barnabas.log.RemoteStatus;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.BatchRules;
+import io.barnabas.log.rules.TransactionMarker;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.log.tier.rules.AbortedLookup;
 import io.barnabas.net.Causes;
@@ -26,7 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongUnaryOperator;
 import org.apache.kafka.common.IsolationLevel;
 
-/** Reads the committed batches of replicas for one search, within its timeout and its user's quota. For one thread. */
+/** Reads the batches of replicas for one search, within its timeout and its user's quota. For one thread. */
 final class BatchScanner {
 
     private static final int CHUNK = 256 << 10;
@@ -36,6 +37,9 @@ final class BatchScanner {
 
     /** The same while downloads of the partition are known to fail. */
     private static final long FAILING_DOWNLOAD_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The longest wait for the end of a transaction that holds back a match. */
+    private static final long TRANSACTION_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long POLL_MS = 100;
 
@@ -53,7 +57,10 @@ final class BatchScanner {
     interface Sink {
         void scanned(int bytes);
 
-        void matched(Match match);
+        void matched(Match match, BatchHeader batch);
+
+        /** Reports the marker that ends a transaction. */
+        default void transactionEnded(long producerId, boolean isAborted) {}
 
         /** Reports a batch that is left out because it is damaged, or too large to unpack. */
         void unreadable(long offset, String reason);
@@ -79,14 +86,15 @@ final class BatchScanner {
         this.throttleMs = quota.applyAsLong(0);
     }
 
-    /** Scans the records from an offset on and below another, which is at most the last stable offset. */
-    void scan(PartitionReplica replica, long from, long below, Sink sink) throws SearchStoppedException {
+    /** Scans the records from an offset on and below another, which is at most the limit of the isolation level. */
+    void scan(PartitionReplica replica, long from, long below, IsolationLevel isolation, Sink sink)
+            throws SearchStoppedException {
         long next = from;
         long progressNs = System.nanoTime();
         boolean wasReadable = false;
         while (next < below) {
             awaitQuota();
-            switch (replica.readBelow(next, below, CHUNK, IsolationLevel.READ_COMMITTED)) {
+            switch (replica.readBelow(next, below, CHUNK, isolation)) {
                 case ReadOutcome.Records read
                 when read.records().sizeInBytes() > 0 -> {
                     next = scanInTurn(replica.partition(), read, next, below, sink);
@@ -100,7 +108,7 @@ final class BatchScanner {
                         return;
                     }
                     // Followers may have a committed record on their disks before the leader has.
-                    wasReadable = awaitReadable(replica, next);
+                    wasReadable = awaitReadable(replica, next, isolation);
                     requireLeader(replica);
                 }
                 case ReadOutcome.OutOfRange out -> {
@@ -131,7 +139,14 @@ final class BatchScanner {
                 BatchHeader batch = header(bytes, at, next);
                 if (BatchRules.crcOf(bytes, at, batch.sizeInBytes()) != batch.crc()) {
                     sink.unreadable(batch.baseOffset(), "its CRC is wrong");
-                } else if (!batch.isControl() && aborted.of(batch).isEmpty()) {
+                } else if (batch.isControl()) {
+                    if (batch.isTransactional()) {
+                        ByteBuffer marker = bytes.slice(at, batch.sizeInBytes());
+                        sink.transactionEnded(
+                                batch.producerId(),
+                                TransactionMarker.read(marker).aborts());
+                    }
+                } else if (aborted.of(batch).isEmpty()) {
                     scanBatch(partition, bytes.slice(at, batch.sizeInBytes()), batch, from, below, sink);
                 }
                 at += batch.sizeInBytes();
@@ -171,7 +186,7 @@ final class BatchScanner {
                             ? null
                             : matcher.test(records, partition, batch.partitionLeaderEpoch());
                     if (match != null) {
-                        sink.matched(match);
+                        sink.matched(match, batch);
                     }
                 }
                 return true;
@@ -205,13 +220,24 @@ final class BatchScanner {
         if (System.nanoTime() - sinceNs > (failure.isPresent() ? FAILING_DOWNLOAD_NS : DOWNLOAD_NS)) {
             throw new SearchStoppedException(Reason.REMOTE_STORAGE, failure.orElse(reason));
         }
-        awaitReadable(replica, offset);
+        awaitReadable(replica, offset, IsolationLevel.READ_COMMITTED);
+    }
+
+    /** Waits a short time for the last stable offset to pass an offset, as it does when transactions are short. */
+    void awaitStable(PartitionReplica replica, long offset) throws SearchStoppedException {
+        // Half of the remaining time is left for the search.
+        long sinceNs = System.nanoTime();
+        long waitNs = Math.min(TRANSACTION_NS, (deadlineNs - sinceNs) / 2);
+        while (replica.offsets().lastStableOffset() <= offset && System.nanoTime() - sinceNs < waitNs) {
+            awaitReadable(replica, offset, IsolationLevel.READ_COMMITTED);
+            requireLeader(replica);
+        }
     }
 
     /** Waits a short time until another read is worthwhile; returns whether it is. */
-    private static boolean awaitReadable(PartitionReplica replica, long offset) {
+    private static boolean awaitReadable(PartitionReplica replica, long offset, IsolationLevel isolation) {
         CompletableFuture<Boolean> woken = new CompletableFuture<>();
-        try (var _ = replica.whenAbove(offset, IsolationLevel.READ_COMMITTED, () -> woken.complete(true))) {
+        try (var _ = replica.whenAbove(offset, isolation, () -> woken.complete(true))) {
             return woken.completeOnTimeout(false, POLL_MS, TimeUnit.MILLISECONDS)
                     .join();
         }

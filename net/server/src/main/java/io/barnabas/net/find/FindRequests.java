@@ -5,6 +5,8 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.backup.rules.RestoreMark;
+import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.find.FindMessages.Answer;
 import io.barnabas.net.find.FindMessages.LeaderPart;
 import io.barnabas.net.find.FindMessages.Question;
@@ -89,6 +91,11 @@ public final class FindRequests {
             return broker.quorum().image().readableTopic(name).isPresent()
                     ? refused(400, "topic '" + name + "' is a view, which cannot be searched by key")
                     : refused(404, "there is no topic '" + name + "'");
+        } else if (RestoreMark.parse(topic.configs().get(TopicConfigs.FOLLOWS.name()))
+                .isPresent()) {
+            return refused(
+                    503,
+                    "topic '" + name + "' is being restored, and may lack its newest records until that has ended");
         }
         SortedMap<Integer, Long> positions = positions(request, topic);
         if (question.leaderPart() != null) {

@@ -3,9 +3,11 @@ package io.barnabas.net.find;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.PartitionReplica.Offsets;
+import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.SearchTerm;
 import io.barnabas.net.Causes;
+import io.barnabas.net.find.rules.Cursor;
 import io.barnabas.net.find.rules.FindRequest;
 import io.barnabas.net.find.rules.Findings;
 import io.barnabas.net.find.rules.Findings.Problem;
@@ -14,6 +16,7 @@ import io.barnabas.net.find.rules.Match;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -45,6 +48,7 @@ final class PartitionSearch {
     private final List<Match> found = new ArrayList<>();
     private long foundBytes;
     private boolean isFull;
+    private boolean heldBack;
     private long below;
     private long windowOffsets = FIRST_WINDOW;
     private long scannedBytes;
@@ -73,15 +77,21 @@ final class PartitionSearch {
     /** Searches the records below an offset. */
     Findings run(long position) {
         Offsets offsets = replica.offsets();
-        below = Math.min(position, offsets.lastStableOffset());
-        boolean heldBack = Math.min(position, offsets.highWatermark()) > below;
+        long end = Math.min(position, offsets.highWatermark());
+        below = end;
         try {
-            long first = firstOffset();
-            while (!isFull && below > start(first)) {
-                scanner.requireTime();
-                searchNextRange(start(first));
+            long top = stableEnd(offsets.lastStableOffset(), end);
+            below = top;
+            searchDownTo(firstOffset());
+            // Compaction may have removed the latest record meanwhile, because of one that was appended during the
+            // search.
+            while (position == Cursor.END && found.isEmpty() && replica.compactionLimit() > top) {
+                long searched = top;
+                top = replica.offsets().lastStableOffset();
+                below = top;
+                Arrays.fill(candidates, null);
+                searchDownTo(searched);
             }
-            below = below > start(first) ? below : 0;
         } catch (SearchStoppedException e) {
             problem = problem == null ? e.problem() : problem;
         }
@@ -90,6 +100,55 @@ final class PartitionSearch {
                 List.of(new Findings.Partition(replica.partition(), below, !found.isEmpty(), heldBack, problem)),
                 scannedBytes,
                 skippedOffsets == 0 ? 0 : (long) (skippedOffsets * bytesPerOffset()));
+    }
+
+    /** Returns the offset below which records can be searched, and notes a problem if a committed match is beyond it. */
+    private long stableEnd(long stable, long end) throws SearchStoppedException {
+        if (stable >= end) {
+            return end;
+        }
+        heldBack = true;
+        HeldBackMatches matches = new HeldBackMatches();
+        try {
+            scanner.scan(replica, firstCandidate(stable, end), end, IsolationLevel.READ_UNCOMMITTED, matches);
+        } finally {
+            scannedBytes += matches.scannedBytes();
+        }
+        if (matches.lastCommitted() < 0) {
+            return stable;
+        }
+        scanner.awaitStable(replica, matches.lastCommitted());
+        long top = Math.min(end, replica.offsets().lastStableOffset());
+        heldBack = top < end;
+        if (top <= matches.lastCommitted()) {
+            problem = new Problem(
+                    Reason.OPEN_TRANSACTION,
+                    "an open transaction at offset " + top + " holds back a committed match at offset "
+                            + matches.lastCommitted());
+        }
+        return top;
+    }
+
+    /** Returns the lowest offset of a range that the filters do not rule out; its end when they rule out all. */
+    private long firstCandidate(long from, long to) throws SearchStoppedException {
+        long first = terms.isEmpty() ? from : to;
+        for (SearchTerm term : terms) {
+            for (long at = to; at > from; ) {
+                scanner.requireTime();
+                OffsetRange range = replica.lastCandidates(term, from, at);
+                first = range.isEmpty() ? first : Math.min(first, range.from());
+                at = range.from();
+            }
+        }
+        return first;
+    }
+
+    private void searchDownTo(long first) throws SearchStoppedException {
+        while (!isFull && below > start(first)) {
+            scanner.requireTime();
+            searchNextRange(start(first));
+        }
+        below = below > start(first) ? below : 0;
     }
 
     /** The log start offset is read each time, since retention moves it, and so does reading the manifest. */
@@ -145,7 +204,7 @@ final class PartitionSearch {
     private void scanWindow(long from) throws SearchStoppedException {
         Window window = new Window();
         long before = scannedBytes;
-        scanner.scan(replica, from, below, window);
+        scanner.scan(replica, from, below, IsolationLevel.READ_COMMITTED, window);
         if (scannedBytes - before > GROWTH * WINDOW_BYTES) {
             windowOffsets = Math.max(1, windowOffsets / GROWTH);
         } else if (scannedBytes - before < WINDOW_BYTES / 2 && below - from == windowOffsets) {
@@ -195,7 +254,7 @@ final class PartitionSearch {
         }
 
         @Override
-        public void matched(Match match) {
+        public void matched(Match match, BatchHeader batch) {
             matches.add(match);
             bytes += match.size();
             for (int count = found.size() + matches.size();

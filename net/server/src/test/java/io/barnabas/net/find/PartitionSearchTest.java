@@ -8,6 +8,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.ReadOutcome;
 import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.rules.SearchTerm;
+import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.net.find.rules.Cursor;
 import io.barnabas.net.find.rules.FindRequest;
 import io.barnabas.net.find.rules.Findings;
@@ -79,7 +80,7 @@ class PartitionSearchTest {
         replica.trim(start);
         long end = keys.size();
         replica.stableAt(end);
-        append(new byte[3], "k0", "k1", "k2");
+        appendInTransaction(1, "k0", "k1", "k2");
 
         for (int round = 0; round < 30; round++) {
             List<String> wanted = random.ints(random.nextInt(1, 4), 0, 80)
@@ -181,6 +182,73 @@ class PartitionSearchTest {
         assertThat(findings.omissions().getFirst().message()).contains("offset 1", "CRC");
     }
 
+    @Test
+    void aCommittedMatchBehindAnOpenTransactionMakesTheAnswerIncomplete() {
+        append(new byte[1], "plain");
+        replica.stableAt(1);
+        appendInTransaction(1, "open");
+        append(new byte[1], "plain");
+        appendInTransaction(2, "committed");
+        appendInTransaction(3, "aborted");
+        endTransaction(2, true);
+        endTransaction(3, false);
+
+        for (String key : List.of("open", "aborted")) {
+            Findings findings = search(key);
+            assertThat(findings.records()).isEmpty();
+            assertThat(findings.omissions()).isEmpty();
+            assertThat(findings.heldBackPartitions()).containsExactly(0);
+        }
+        // The timeout shortens the wait for the transaction, and may pass on a busy machine.
+        timeoutNs = TimeUnit.MILLISECONDS.toNanos(400);
+        for (String key : List.of("plain", "committed")) {
+            Findings findings = search(key);
+            assertThat(findings.mayLackNewer()).isTrue();
+            assertThat(reasons(findings)).containsAnyOf(Reason.OPEN_TRANSACTION, Reason.TIMEOUT);
+        }
+    }
+
+    @Test
+    void aSearchWaitsForAShortTransactionThatHoldsBackAMatch() {
+        append(new byte[1], "a");
+        replica.stableAt(1);
+        appendInTransaction(1, "other");
+        append(new byte[1], "a");
+        quota = bytes -> {
+            if (bytes > 0) {
+                replica.stableAt(Long.MAX_VALUE);
+            }
+            return 0;
+        };
+
+        Findings findings = search("a");
+
+        assertThat(findings.records()).extracting(Match::offset).containsExactly(2L, 0L);
+        assertThat(findings.omissions()).isEmpty();
+        assertThat(findings.heldBackPartitions()).isEmpty();
+    }
+
+    @Test
+    void aKeyIsFoundWhoseRecordCompactionReplacesDuringTheSearch() {
+        append(new byte[1], "a");
+        append(new byte[1], "b");
+        PartitionReplica compacted = (PartitionReplica) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {PartitionReplica.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("readBelow") && keys.size() == 2) {
+                        append(new byte[1], "a");
+                        replica.trim(1);
+                    }
+                    return method.getName().equals("compactionLimit")
+                            ? Long.valueOf(keys.size())
+                            : method.invoke(replica, arguments);
+                });
+
+        Findings findings = search(compacted, 1, Cursor.END, List.of("a"));
+
+        assertThat(findings.records()).extracting(Match::offset).containsExactly(2L);
+        assertThat(findings.omissions()).isEmpty();
+    }
+
     private void append(byte[] value, String... batch) {
         keys.addAll(List.of(batch));
         SimpleRecord[] records = Stream.of(batch)
@@ -190,6 +258,24 @@ class PartitionSearchTest {
                         MemoryRecords.withRecords(Compression.gzip().build(), records)
                                 .buffer(),
                         PartitionReplica.Acks.MAJORITY)
+                .join();
+    }
+
+    private void appendInTransaction(long producerId, String... batch) {
+        keys.addAll(List.of(batch));
+        SimpleRecord[] records = Stream.of(batch)
+                .map(key -> new SimpleRecord(System.currentTimeMillis(), key.getBytes(UTF_8), new byte[1]))
+                .toArray(SimpleRecord[]::new);
+        replica.append(
+                        MemoryRecords.withTransactionalRecords(Compression.NONE, producerId, (short) 0, 0, records)
+                                .buffer(),
+                        PartitionReplica.Acks.MAJORITY)
+                .join();
+    }
+
+    private void endTransaction(long producerId, boolean committed) {
+        keys.add("");
+        replica.endTransaction(new TransactionEnd(producerId, (short) 0, committed, 0, TransactionEnd.ToldBy.NUMBER))
                 .join();
     }
 

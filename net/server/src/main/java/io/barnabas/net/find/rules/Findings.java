@@ -36,7 +36,9 @@ public record Findings(List<Match> records, List<Partition> partitions, long sca
         NO_LEADER,
         EARLIER_RELEASE,
         REMOTE_STORAGE,
-        UNREADABLE
+        UNREADABLE,
+        /** A committed record matches, but cannot be read yet since it follows the start of an open transaction. */
+        OPEN_TRANSACTION
     }
 
     /** The reason why a partition was not searched completely, with a message for people. */
