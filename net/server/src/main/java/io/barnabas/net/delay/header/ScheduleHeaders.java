@@ -34,11 +34,14 @@ public final class ScheduleHeaders {
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
     private static final Pattern PRINTABLE = Pattern.compile("[ -~]*");
 
+    /** A time whose offset has no colon, as the %z of strftime prints it. */
+    private static final Pattern BASIC_OFFSET = Pattern.compile("(T[0-9:.]+[+-][0-9]{2})([0-9]{2})$");
+
     /** Milliseconds since 1970 have this many digits from 2001 to 2286. */
     private static final int MILLIS_DIGITS = 13;
 
     private static final String EXPECTED_TIME =
-            "expected milliseconds since 1970, or ISO 8601 with a zone, such as 2030-01-31T09:00:00Z";
+            "expected milliseconds since 1970, or ISO 8601 with a zone, such as 2027-06-30T09:00:00Z";
 
     private ScheduleHeaders() {}
 
@@ -122,7 +125,7 @@ public final class ScheduleHeaders {
             return Long.parseLong(text);
         }
         // RFC 3339 allows a space before the time, and Python prints one.
-        String iso = text.replace(' ', 'T');
+        String iso = BASIC_OFFSET.matcher(text.replace(' ', 'T')).replaceFirst("$1:$2");
         try {
             Instant time = ZonedDateTime.parse(iso).toInstant();
             // Rounded up, so that a fraction of a millisecond does not make the record early.
@@ -147,7 +150,8 @@ public final class ScheduleHeaders {
         String invalid = AFTER + "=" + text + " is not a valid duration: ";
         require(!NUMBER.matcher(text).matches(), invalid + "it has no unit; expected " + text + "ms or " + text + "s");
         try {
-            return DurationText.parse(text).toMillis();
+            // The command line writes a duration with a plus sign.
+            return DurationText.parse(text.startsWith("+") ? text.substring(1) : text).toMillis();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(invalid + e.getMessage(), e);
         }

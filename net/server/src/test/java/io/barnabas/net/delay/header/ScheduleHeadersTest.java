@@ -24,6 +24,9 @@ class ScheduleHeadersTest {
             at=2030-01-01 00:00:00.000001+00:00        | 1        | false
             at=2030-01-01T01:00+01:00[Europe/Berlin]   | 0        | false
             at=2029-12-31T23:59:59Z                    | -1000    | false
+            at=2030-01-01T05:30:01+0530                | 1000     | false
+            at=2029-12-31 19:00:00.5-0500              | 500      | false
+            after=+15m                                 | 900000   | false
             after=15m                                  | 900000   | false
             after=PT1H30M;replace=true                 | 5400000  | true
             replace;after=0s                           | 0        | true
@@ -46,6 +49,7 @@ class ScheduleHeadersTest {
             at=١٨٩٣٤٥٦٠٠٠٠٠٠           | ASCII
             after=900                  | no unit
             after=-5s                  | not a valid duration
+            after=+900                 | not a valid duration
             after=1 month              | write days
             after=1s;after=2s          | twice
             after=1s;at=1893456000000  | both
