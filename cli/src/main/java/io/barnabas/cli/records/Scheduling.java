@@ -26,7 +26,7 @@ final class Scheduling {
             paramLabel = "TIME",
             converter = DueConverter.class,
             description = "Deliver the records later: after a duration such as +15m, or at a time such as"
-                    + " '2030-01-31 09:00' (UTC) or 2030-01-31T09:00+01:00. The topic needs delay.enable=true.")
+                    + " '2027-06-30 09:00' (UTC) or 2027-06-30T09:00+01:00. The topic needs delay.enable=true.")
     private @Nullable Due due;
 
     @Option(names = "--replace", description = "With --at: first cancel the waiting records that have the same key.")
@@ -48,6 +48,9 @@ final class Scheduling {
                         Durations.parse(text.substring(1)).toMillis() + "ms",
                         Optional.empty());
             }
+            if (isDuration(text)) {
+                throw new TypeConversionException("a duration needs a plus sign: write '+" + text + "'");
+            }
             String reason = "";
             try {
                 Instant time = Instant.ofEpochMilli(TimeText.parse(text.replaceFirst("^@", ""), Instant.now()));
@@ -58,7 +61,16 @@ final class Scheduling {
                 reason = "; " + e.getMessage();
             }
             throw new TypeConversionException("'" + text + "' is neither a duration such as +15m, nor a time such as"
-                    + " '2030-01-31 09:00' (UTC) or 2030-01-31T09:00+01:00" + reason);
+                    + " '2027-06-30 09:00' (UTC) or 2027-06-30T09:00+01:00" + reason);
+        }
+
+        private static boolean isDuration(String text) {
+            try {
+                var _ = Durations.parse(text);
+                return true;
+            } catch (TypeConversionException e) {
+                return false;
+            }
         }
     }
 

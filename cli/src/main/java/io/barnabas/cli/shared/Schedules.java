@@ -30,7 +30,14 @@ public record Schedules(ClusterClient cluster, Admin admin) {
      * @throws CommandFailedException when it has none
      */
     public String require(String topic) {
-        cluster.topic(admin, topic);
+        try {
+            cluster.topic(admin, topic);
+        } catch (CommandFailedException e) {
+            // Kafka's own message does not name the topic.
+            throw e.isCausedBy(AuthorizationException.class)
+                    ? new CommandFailedException("authorization failed: this user may not describe topic '" + topic + "'", e)
+                    : e;
+        }
         String name = ScheduleNames.nameFor(topic);
         if (!cluster.get(admin.listTopics().names()).contains(name)
                 || !setting(name, TopicConfigs.DELAY_SCHEDULE).orElse(true)) {
