@@ -35,7 +35,8 @@ public record Schedules(ClusterClient cluster, Admin admin) {
         } catch (CommandFailedException e) {
             // Kafka's own message does not name the topic.
             throw e.isCausedBy(AuthorizationException.class)
-                    ? new CommandFailedException("authorization failed: this user may not describe topic '" + topic + "'", e)
+                    ? new CommandFailedException(
+                            "authorization failed: this user may not describe topic '" + topic + "'", e)
                     : e;
         }
         String name = ScheduleNames.nameFor(topic);

@@ -151,7 +151,8 @@ public final class ScheduleHeaders {
         require(!NUMBER.matcher(text).matches(), invalid + "it has no unit; expected " + text + "ms or " + text + "s");
         try {
             // The command line writes a duration with a plus sign.
-            return DurationText.parse(text.startsWith("+") ? text.substring(1) : text).toMillis();
+            return DurationText.parse(text.startsWith("+") ? text.substring(1) : text)
+                    .toMillis();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(invalid + e.getMessage(), e);
         }
