@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -123,6 +124,9 @@ class DelayedDeliveryTest {
                     .forEach((reason, record) -> assertThatThrownBy(
                                     () -> producer.send(record).get())
                             .hasMessageContaining(reason));
+            var crowded = record("later.strict", "k", "v", ScheduleHeaders.AFTER, "1h");
+            IntStream.range(0, 1_000).forEach(_ -> crowded.headers().add("", null));
+            assertThatThrownBy(() -> producer.send(crowded).get()).hasMessageContaining("1001 headers");
         }
         assertThat(waiting("strict")).isEmpty();
     }

@@ -22,6 +22,7 @@ final class HeaderCollector implements OtherHeaders {
 
     private final Beginning name = new Beginning(MAX_NAME_BYTES);
     private final List<Header> headers = new ArrayList<>();
+    private int count;
 
     /** The first bytes of a field. */
     private static final class Beginning implements Pieces {
@@ -50,6 +51,12 @@ final class HeaderCollector implements OtherHeaders {
 
     void clear() {
         headers.clear();
+        count = 0;
+    }
+
+    /** The number of all headers of the record. */
+    int count() {
+        return count;
     }
 
     List<Header> headers() {
@@ -58,6 +65,7 @@ final class HeaderCollector implements OtherHeaders {
 
     @Override
     public Pieces name() {
+        count++;
         name.bytes.clear();
         return name;
     }

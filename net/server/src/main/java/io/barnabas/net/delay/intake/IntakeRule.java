@@ -23,17 +23,21 @@ interface IntakeRule {
     /** The room for the header that a record gets when it is delivered. */
     int ORIGIN_BYTES = 256;
 
+    /** A header takes two bytes in the log at least, but some hundred in the memory of the node that delivers it. */
+    int MAX_HEADERS = 1_000;
+
     /**
      * Returns why a record is refused; empty when it is accepted.
      *
      * @param headers those that begin with {@link ScheduleHeaders#PREFIX}
      * @param bytes the record's size without compression
+     * @param headerCount the number of all its headers
      */
-    Optional<String> refusal(List<Header> headers, boolean hasKey, int bytes);
+    Optional<String> refusal(List<Header> headers, boolean hasKey, int bytes, int headerCount);
 
     /** Returns the rule of a topic with {@code delay.enable}, which would hand a scheduled record to consumers at once. */
     static IntakeRule ofTarget(MetadataImage image, TopicInfo target) {
-        return (headers, _, _) -> headers.isEmpty()
+        return (headers, _, _, _) -> headers.isEmpty()
                 ? Optional.empty()
                 : Optional.of("it has the header " + headers.getFirst().key() + ", and topic '" + target.name()
                         + "' would deliver it at once; send it to the schedule topic '"
@@ -54,8 +58,11 @@ interface IntakeRule {
         long maxDelayMs = TopicConfigs.DELAY_MAX_MS.in(target.configs());
         boolean isOpen = ScheduleTopics.isEnabled(target) && !config.isCopy();
         String topic = "topic '" + target.name() + "'";
-        return (headers, hasKey, bytes) -> switch (ScheduleHeaders.parse(headers, hasKey, nowMs)) {
+        return (headers, hasKey, bytes, headerCount) -> switch (ScheduleHeaders.parse(headers, hasKey, nowMs)) {
             case ScheduleRequest.Invalid(String reason) -> Optional.of(reason);
+            case ScheduleRequest _
+            when headerCount > MAX_HEADERS ->
+                Optional.of("it has " + headerCount + " headers, and a scheduled record may have " + MAX_HEADERS);
             case ScheduleRequest.Deliver _
             when !isOpen ->
                 Optional.of(topic

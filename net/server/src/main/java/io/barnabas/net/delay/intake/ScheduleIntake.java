@@ -37,7 +37,7 @@ public final class ScheduleIntake implements RecordValidator {
             Optional<TopicInfo> target = ScheduleTopics.targetOf(broker.quorum().image(), topic);
             IntakeRule rule = target.map(one ->
                             IntakeRule.ofSchedule(one, broker.nodeSettings().inForce(), System.currentTimeMillis()))
-                    .orElse((_, _, _) ->
+                    .orElse((_, _, _, _) ->
                             Optional.of("the topic of schedule topic '" + topic.name() + "' does not exist"));
             return new ScheduleIntake(rule, schemas, target.orElse(topic));
         }
@@ -64,7 +64,7 @@ public final class ScheduleIntake implements RecordValidator {
             }
         }
         if (faults.size() < MAX_FAULTS) {
-            Optional<String> refusal = rule.refusal(collector.headers(), record.hasKey(), record.length());
+            Optional<String> refusal = rule.refusal(collector.headers(), record.hasKey(), record.length(), collector.count());
             if (refusal.isPresent()) {
                 faults.add(new BatchCheck.RecordFault(record.index(), refusal.get()));
             }

@@ -27,7 +27,10 @@ public final class Dispatcher {
     private static final int MAX_INTENT_RECORDS = 500;
     private static final int MAX_BATCH_BYTES = 256 << 10;
 
-    /** The bytes of all open intents, which are in memory while they are delivered. Each may have one record at least. */
+    /**
+     * The memory for all open intents, of which each partition has an equal share. A record that exceeds the share has an intent
+     * to itself, and takes its turn among the {@link LargeRecords}.
+     */
     private static final int MAX_OPEN_BYTES = 4 << 20;
 
     private final Schedule schedule;
@@ -37,6 +40,7 @@ public final class Dispatcher {
     private final Map<Integer, Proposal> proposed = new HashMap<>();
     private final Map<Integer, Note.Writer> lastProposed = new HashMap<>();
     private final Map<Integer, Note.Writer> started = new HashMap<>();
+    private final LargeRecords large = new LargeRecords();
     private final Deque<Note> outbox = new ArrayDeque<>();
     private List<Note> appending = List.of();
     private boolean wasTrimmersTurn;
@@ -77,6 +81,7 @@ public final class Dispatcher {
     public void appliedTo(long offset) {
         position = offset;
         proposed.values().removeIf(proposal -> proposal.endOffset <= offset);
+        large.release(this::isBusy);
     }
 
     /** Returns the partitions for which records have become due. Each needs a call of {@link #prepared}. */
@@ -96,9 +101,13 @@ public final class Dispatcher {
 
     private IntStream idlePartitions() {
         return IntStream.range(0, needsProducerId() ? 0 : waiting.partitions())
-                .filter(partition -> !preparing.contains(partition)
-                        && !proposed.containsKey(partition)
-                        && !schedule.openIntents().containsKey(partition));
+                .filter(partition -> !isBusy(partition) && !large.isQueued(partition));
+    }
+
+    private boolean isBusy(int partition) {
+        return preparing.contains(partition)
+                || proposed.containsKey(partition)
+                || schedule.openIntents().containsKey(partition);
     }
 
     /** Takes the end offset of a target partition, and proposes an intent for its records that are due. */
@@ -115,8 +124,9 @@ public final class Dispatcher {
         long room = Math.min(MAX_BATCH_BYTES, MAX_OPEN_BYTES / waiting.partitions());
         for (Place place : waiting.due(partition, nowMs, MAX_INTENT_RECORDS)) {
             WaitingRecords.Stored stored = waiting.find(place.id()).orElseThrow();
-            room -= stored.record().size();
-            if (room < 0 && !ids.isEmpty()) {
+            long bytes = stored.record().memory();
+            room -= bytes;
+            if (room < 0 && !(ids.isEmpty() && large.admit(partition, bytes))) {
                 break;
             }
             waiting.pin(stored);
@@ -154,7 +164,9 @@ public final class Dispatcher {
     public Note.Outcome finished(Delivery delivery, long nowMs) {
         Note.Outcome outcome = delivery.outcome(nowMs);
         outbox.add(outcome);
-        propose(outcome.writer().partition(), outcome.fromOffset(), nowMs);
+        if (!large.isAdmitted(outcome.writer().partition())) {
+            propose(outcome.writer().partition(), outcome.fromOffset(), nowMs);
+        }
         return outcome;
     }
 

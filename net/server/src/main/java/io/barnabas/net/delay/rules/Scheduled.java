@@ -28,6 +28,9 @@ public record Scheduled(
         byte @Nullable [] value,
         List<Header> headers) {
 
+    /** The memory that the objects of a header take. */
+    private static final int HEADER_OVERHEAD = 100;
+
     static Scheduled of(LogEntry entry, long dueMs) {
         List<Header> headers = new ArrayList<>(entry.headers());
         headers.removeIf(header ->
@@ -64,6 +67,11 @@ public record Scheduled(
             size += Fields.size(header.key()) + Fields.size(header.value());
         }
         return size;
+    }
+
+    /** The number of bytes that the record takes in the heap, roughly. */
+    long memory() {
+        return size() + (long) HEADER_OVERHEAD * headers.size();
     }
 
     ByteBuffer write(ByteBuffer out) {

@@ -72,6 +72,33 @@ class ScheduleTest {
     }
 
     @Test
+    void largeRecordsOfManyPartitionsTakeTurns() {
+        int partitions = 40;
+        int bytes = 1 << 20;
+        Schedule wide = new Schedule(new MemoryStore(), partitions, false);
+        Header at = new RecordHeader(ScheduleHeaders.AT, Utils.utf8(Long.toString(T)));
+        while (offset < partitions) {
+            wide.apply(new LogEntry(offset++, T, null, new byte[bytes], List.of(at)));
+        }
+        Dispatcher dispatcher = new Dispatcher(wide, new Trimmer.Limits(Long.MAX_VALUE, 0, 0, 0, 0));
+        dispatcher.useProducerId(7);
+
+        for (int step = 0; step < partitions; step++) {
+            for (Delivery delivery : dispatcher.start()) {
+                delivery.stored(0);
+                dispatcher.finished(delivery, T);
+            }
+            dispatcher.prepare(T).forEach(partition -> dispatcher.prepared(partition, 0, T));
+            dispatcher.nextBatch(0).forEach(note -> wide.apply(entry(offset++, note.encode())));
+            dispatcher.appended(offset);
+            dispatcher.appliedTo(offset);
+            assertThat(wide.openIntents()).hasSizeLessThanOrEqualTo((int) (LargeRecords.MAX_BYTES / bytes));
+        }
+
+        assertThat(wide.waitingCount()).isZero();
+    }
+
+    @Test
     void recordsAreCarriedForwardOnlyWhenTheLogHasAsMuchGarbage() {
         Trimmer trimmer = new Trimmer(schedule, new Trimmer.Limits(1, 1_000, Long.MAX_VALUE, 0, 0));
         IntStream.range(0, 10).forEach(i -> produce("key" + i, T + 1));
