@@ -8,6 +8,7 @@ import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.client.BytesText;
 import io.barnabas.net.client.ScheduleMessages.Entry;
+import io.barnabas.net.client.ScheduleMessages.Page;
 import io.barnabas.net.delay.header.ScheduleHeaders;
 import java.util.List;
 import java.util.Map;
@@ -56,21 +57,27 @@ final class DelayedCancelCommand implements Runnable {
             description = "The records' key; base64:... for a binary one.")
     private String key;
 
-    /** @param tooLate the records that were due when the cancellation was stored, and may have been delivered */
-    private record Document(boolean dryRun, long cancelled, long tooLate) {}
+    /**
+     * The result.
+     *
+     * @param tooLate the records that were due when the cancellation was stored, and may have been delivered
+     * @param incomplete whether an open transaction hides records, which the numbers leave out
+     */
+    private record Document(boolean dryRun, long cancelled, long tooLate, boolean incomplete) {}
 
     @Override
     public void run() {
         try (Admin admin = cluster.admin()) {
             ScheduleClient schedule = new ScheduleClient(cluster, admin, topic);
-            List<Entry> waiting = schedule.list(key, Integer.MAX_VALUE).records();
-            if (waiting.isEmpty()) {
-                print(0, 0);
+            Page page = schedule.list(key, Integer.MAX_VALUE);
+            List<Entry> waiting = page.records();
+            if (waiting.isEmpty() && !page.isIncomplete()) {
+                print(page, 0);
                 throw new CommandFailedException("no record with the key '" + key + "' is waiting for topic '" + topic
                         + "'; 'barnabas delayed list " + topic + "' shows those that are");
             }
-            if (!confirmation.proceed(() -> preview(admin, waiting.size()))) {
-                print(waiting.size(), 0);
+            if (!confirmation.proceed(() -> preview(admin, page))) {
+                print(page, 0);
                 return;
             }
             long cancelledMs = cancel(schedule.scheduleTopic());
@@ -78,7 +85,11 @@ final class DelayedCancelCommand implements Runnable {
                     .filter(record -> record.position().attemptMs() <= cancelledMs)
                     .count();
             output.messages().println("Cancelled " + Counts.of(waiting.size() - tooLate, "record"));
-            print(waiting.size() - tooLate, tooLate);
+            if (page.isIncomplete()) {
+                output.messages().println("An open transaction hides the newest records. Those with this key are cancelled"
+                        + " too, unless the transaction ended and they were due before the cancellation");
+            }
+            print(page, tooLate);
             if (tooLate > 0) {
                 throw new CommandFailedException(Counts.of(tooLate, "record")
                         + " became due before the cancellation, and may have been delivered");
@@ -86,7 +97,7 @@ final class DelayedCancelCommand implements Runnable {
         }
     }
 
-    private List<String> preview(Admin admin, int count) {
+    private List<String> preview(Admin admin, Page page) {
         Set<AclOperation> allowed = cluster.get(admin.describeTopics(
                                 List.of(topic), new DescribeTopicsOptions().includeAuthorizedOperations(true))
                         .allTopicNames())
@@ -97,7 +108,8 @@ final class DelayedCancelCommand implements Runnable {
         if (allowed != null && !allowed.contains(AclOperation.WRITE)) {
             throw new CommandFailedException("this user may not write to topic '" + topic + "'");
         }
-        return List.of("This cancels " + Counts.of(count, "waiting record") + " of topic " + topic + ".");
+        return List.of("This cancels " + Counts.of(page.records().size(), "waiting record") + " of topic " + topic
+                + (page.isIncomplete() ? ", and those with this key that an open transaction hides." : "."));
     }
 
     /** Returns the time at which the cancellation was appended, by the clock that decides when records are due. */
@@ -114,9 +126,9 @@ final class DelayedCancelCommand implements Runnable {
         }
     }
 
-    private void print(long cancelled, long tooLate) {
+    private void print(Page page, long tooLate) {
         if (output.isJson()) {
-            Output.json(spec.commandLine().getOut(), new Document(confirmation.isDryRun(), cancelled, tooLate));
+            Output.json(spec.commandLine().getOut(), new Document(confirmation.isDryRun(), page.records().size() - tooLate, tooLate, page.isIncomplete()));
         }
     }
 }

@@ -52,8 +52,13 @@ final class DelayedListCommand implements Runnable {
             description = "Show at most so many (default: ${DEFAULT-VALUE}).")
     private int max;
 
-    /** @param waiting the number of the selected records, of which {@code records} has the first */
-    private record Document(long waiting, List<Map<String, Object>> records) {}
+    /**
+     * The result.
+     *
+     * @param waiting the number of the selected records, of which {@code records} has the first
+     * @param incomplete whether an open transaction hides the newest records
+     */
+    private record Document(long waiting, boolean incomplete, List<Map<String, Object>> records) {}
 
     @Override
     public void run() {
@@ -69,6 +74,7 @@ final class DelayedListCommand implements Runnable {
                     spec.commandLine().getOut(),
                     new Document(
                             page.matching(),
+                            page.isIncomplete(),
                             page.records().stream()
                                     .map(DelayedListCommand::object)
                                     .toList()));
@@ -89,6 +95,9 @@ final class DelayedListCommand implements Runnable {
                                 ? "; --max shows more than these "
                                         + page.records().size()
                                 : ""));
+        if (page.isIncomplete()) {
+            output.messages().println("An open transaction hides the records that were scheduled since it began");
+        }
     }
 
     private static Map<String, Object> object(Entry record) {

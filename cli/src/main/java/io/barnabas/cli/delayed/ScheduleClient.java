@@ -51,7 +51,7 @@ final class ScheduleClient {
             hasMore = records.addAll(ask(new Query(key, records.getLast().position(), max - records.size()))
                     .records());
         }
-        return new Page(first.waiting(), first.refused(), first.matching(), records);
+        return new Page(first.waiting(), first.refused(), first.matching(), records, first.isIncomplete());
     }
 
     /** Tries again while the leader changes, or loads its index. */

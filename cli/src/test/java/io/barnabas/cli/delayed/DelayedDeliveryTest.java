@@ -192,6 +192,9 @@ class DelayedDeliveryTest {
             producer.beginTransaction();
             producer.send(record("later.paid", "k", "aborted", ScheduleHeaders.AFTER, "1ms"))
                     .get();
+            produce("hidden:cancelled", "paid --key-separator : --at +1ms");
+            assertThat(CLUSTER.succeed("delayed list paid")).contains("open transaction hides");
+            assertThat(CLUSTER.succeed("delayed cancel paid --key hidden")).contains("cancelled too");
             producer.abortTransaction();
             producer.beginTransaction();
             producer.send(record("later.paid", "k", "committed", ScheduleHeaders.AFTER, "1ms"));

@@ -35,8 +35,9 @@ public final class ScheduleMessages {
      * @param waiting the number of all waiting records
      * @param refused the number of those that are due, and that the topic has refused
      * @param matching the number of those that the query selects
+     * @param isIncomplete whether an open transaction hides the newest records
      */
-    public record Page(long waiting, long refused, long matching, List<Entry> records) {}
+    public record Page(long waiting, long refused, long matching, List<Entry> records, boolean isIncomplete) {}
 
     /**
      * A waiting record. Key and value are {@link BytesText texts}.

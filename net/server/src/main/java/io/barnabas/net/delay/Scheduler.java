@@ -114,7 +114,11 @@ final class Scheduler {
     }
 
     CompletableFuture<Listing> ask(Function<Schedule, Listing> query) {
-        Question question = new Question(term.replica().offsets().lastStableOffset(), query, new CompletableFuture<>());
+        PartitionReplica.Offsets offsets = term.replica().offsets();
+        Question question = new Question(
+                offsets.lastStableOffset(),
+                offsets.lastStableOffset() < offsets.highWatermark() ? query.andThen(Listing::incomplete) : query,
+                new CompletableFuture<>());
         questions.add(question);
         wake.release();
         if ((!isLoaded || questions.size() > MAX_QUESTIONS) && questions.remove(question)) {

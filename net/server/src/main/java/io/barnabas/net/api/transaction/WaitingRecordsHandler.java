@@ -93,7 +93,7 @@ public final class WaitingRecordsHandler
                 listing.waiting(),
                 listing.refused(),
                 listing.matching(),
-                listing.records().stream().map(WaitingRecordsHandler::entry).toList());
+                listing.records().stream().map(WaitingRecordsHandler::entry).toList(), listing.isIncomplete());
     }
 
     private static ScheduleMessages.Entry entry(Scheduled record) {

@@ -257,7 +257,7 @@ public final class Schedule {
                 bytes += records.getLast().size()) {
             records.add(waiting.get(first.pollFirstEntry().getValue()));
         }
-        return new Listing(waiting.count(), waiting.refused(), key == null ? waiting.count() : seen[0], records);
+        return new Listing(waiting.count(), waiting.refused(), key == null ? waiting.count() : seen[0], records, false);
     }
 
     SortedStore store() {
