@@ -232,6 +232,19 @@ class DelayedDeliveryTest {
         assertThat(CLUSTER.succeed("delayed cancel shrunk --key v")).contains("Cancelled 1 record");
     }
 
+    @Test
+    void aScheduleTopicThatWasNotOpenedWithItsTopicIsReported() {
+        CLUSTER.succeed("topic create half --partitions 1 --config follows=other");
+        CLUSTER.succeed("topic create later.half --partitions 1 --config follows=other --config delay.schedule=true");
+        String advice = "config unset topic:later.half follows";
+
+        CLUSTER.succeed("config unset topic:half follows");
+        await().atMost(TIMEOUT).until(() -> run("", "status").out().replaceAll("\\s+", " ").contains(advice));
+
+        CLUSTER.succeed(advice);
+        await().atMost(TIMEOUT).until(() -> !run("", "status").out().contains("later.half"));
+    }
+
     private static void awaitRecords(String topic, String... records) {
         await().atMost(TIMEOUT)
                 .untilAsserted(() ->

@@ -104,6 +104,7 @@ public final class Schedulers implements AutoCloseable {
                 return clock.nowMs(System.currentTimeMillis(), Scheduler.elapsedMs());
             }
         };
+        UnopenedSchedules unopened = new UnopenedSchedules(broker);
         try (RocksStore.Memory memory = new RocksStore.Memory()) {
             Scheduler.Shared shared = new Scheduler.Shared(broker, budget, producerIds, nowMs, directory, memory);
             while (goesOn()) {
@@ -117,8 +118,11 @@ public final class Schedulers implements AutoCloseable {
                             scheduler.start();
                             running.put(term.scheduleId(), scheduler);
                         });
+                MetadataImage image = broker.quorum().image();
+                unopened.report(image, scheduleTopics(image));
                 awaitChange();
             }
+            unopened.report(broker.quorum().image(), Stream.empty());
         }
     }
 

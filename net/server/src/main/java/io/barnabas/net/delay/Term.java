@@ -46,7 +46,7 @@ record Term(PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId,
                 lineage));
     }
 
-    private static boolean isCopy(TopicInfo topic) {
+    static boolean isCopy(TopicInfo topic) {
         return !topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "").isEmpty();
     }
 
