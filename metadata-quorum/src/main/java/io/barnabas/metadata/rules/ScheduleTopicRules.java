@@ -154,7 +154,13 @@ public final class ScheduleTopicRules {
                 ScheduleTopics.nameFor(target.name()),
                 MetadataRules.partitions(image, 0, replicas, index),
                 SMALL_SEGMENTS);
-        return image.withTopic(withSettings(created, target, index));
+        // A replication factor that the target has not reached yet is also that of the schedule topic.
+        Map<UUID, Integer> factors = new HashMap<>(image.balance().replicationFactors());
+        Optional.ofNullable(factors.get(target.id()))
+                .filter(factor -> factor != replicas.getFirst().size())
+                .ifPresent(factor -> factors.put(created.id(), factor));
+        MetadataImage next = image.withTopic(withSettings(created, target, index));
+        return next.withBalance(next.balance().withReplicationFactors(factors));
     }
 
     private static TopicInfo withSettings(TopicInfo schedule, TopicInfo target, long index) {

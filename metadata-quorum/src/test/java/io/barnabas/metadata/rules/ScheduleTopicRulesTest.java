@@ -56,6 +56,16 @@ class ScheduleTopicRulesTest {
     }
 
     @Test
+    void itGetsAReplicationFactorThatItsTargetHasNotReachedYet() {
+        apply(create("orders", 1, Map.of()));
+        apply(new MetadataCommand.SetReplicationFactors(Map.of(topic("orders").id(), 3)));
+
+        apply(set("orders", ON));
+
+        assertThat(image.balance().replicationFactors()).containsEntry(schedule().id(), 3);
+    }
+
+    @Test
     void itIsCreatedWhileANodeOfItsTargetIsDown() {
         apply(create("orders", 1, Map.of()));
         List<Integer> replicas = topic("orders").partitions().getFirst().replicas();
