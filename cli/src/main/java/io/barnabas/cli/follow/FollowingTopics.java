@@ -3,6 +3,7 @@ package io.barnabas.cli.follow;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.compare.ClusterException;
 import io.barnabas.net.compare.ClusterReader;
+import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.mirror.CopiedTopics;
 import io.barnabas.net.mirror.TopicDestination;
 import io.barnabas.net.mirror.TopicFinding;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -60,6 +62,7 @@ final class FollowingTopics implements TopicDestination {
      */
     void checkSelection(ClusterReader source, boolean isLastRun) {
         Set<String> known = new HashSet<>(allNames(source));
+        leaveOutOrdinaryTopics(source, selected(known));
         // A copy whose original is gone is reported as such.
         settings(names())
                 .forEach((name, own) -> CopiedTopics.origin(sourceId, own).ifPresent(_ -> known.add(name)));
@@ -70,6 +73,18 @@ final class FollowingTopics implements TopicDestination {
                             + "; check the names, and that the user of --source-config may describe the topics");
         }
         unmatched.forEach(message -> print("warning: " + message + "; it is copied if it appears"));
+    }
+
+    /** Leaves out the topics that are only named like the schedule topic of a selected one, also if they are here already. */
+    private void leaveOutOrdinaryTopics(ClusterReader source, Set<String> names) {
+        List<String> doubtful = names.stream().filter(name -> !selection.includes(name, false)).toList();
+        // Those whose settings cannot be read now are decided when their copies are created.
+        source.settings(doubtful, (_, _) -> {}).forEach((name, config) -> {
+            ConfigEntry mark = config.get(TopicConfigs.DELAY_SCHEDULE.name());
+            if (mark == null || !Boolean.parseBoolean(mark.value())) {
+                unselected.add(name);
+            }
+        });
     }
 
     @Override

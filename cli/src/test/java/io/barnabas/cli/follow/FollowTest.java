@@ -123,6 +123,21 @@ class FollowTest {
     }
 
     @Test
+    void anOrdinaryTopicWithTheNameOfAScheduleTopicIsLeftAlone() throws Exception {
+        try (Admin old = admin(OLD);
+                Admin here = admin(NEW)) {
+            NewTopic namesake = new NewTopic("later.mail", 1, (short) 1);
+            old.createTopics(List.of(new NewTopic("mail", 1, (short) 1), namesake)).all().get();
+            here.createTopics(List.of(namesake)).all().get();
+        }
+
+        Run finished = follow("--topic", "mail", "--finish");
+
+        assertThat(finished.exit()).as("%s", finished).isZero();
+        assertThat(finished.out()).contains("1 topic with 1 partition");
+    }
+
+    @Test
     void inheritedSettingsQueuesAndEmptiedPartitionsArrive() throws Exception {
         TopicPartition ledger = new TopicPartition("ledger", 0);
         TopicPartition emptied = new TopicPartition("ledger", 1);
