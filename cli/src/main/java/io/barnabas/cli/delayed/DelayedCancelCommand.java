@@ -86,8 +86,9 @@ final class DelayedCancelCommand implements Runnable {
                     .count();
             output.messages().println("Cancelled " + Counts.of(waiting.size() - tooLate, "record"));
             if (page.isIncomplete()) {
-                output.messages().println("An open transaction hides the newest records. Those with this key are cancelled"
-                        + " too, unless the transaction ended and they were due before the cancellation");
+                output.messages()
+                        .println("An open transaction hides the newest records. Those with this key are cancelled"
+                                + " too, unless the transaction ended and they were due before the cancellation");
             }
             print(page, tooLate);
             if (tooLate > 0) {
@@ -128,7 +129,10 @@ final class DelayedCancelCommand implements Runnable {
 
     private void print(Page page, long tooLate) {
         if (output.isJson()) {
-            Output.json(spec.commandLine().getOut(), new Document(confirmation.isDryRun(), page.records().size() - tooLate, tooLate, page.isIncomplete()));
+            Output.json(
+                    spec.commandLine().getOut(),
+                    new Document(
+                            confirmation.isDryRun(), page.records().size() - tooLate, tooLate, page.isIncomplete()));
         }
     }
 }

@@ -77,7 +77,8 @@ final class FollowingTopics implements TopicDestination {
 
     /** Leaves out the topics that are only named like the schedule topic of a selected one, also if they are here already. */
     private void leaveOutOrdinaryTopics(ClusterReader source, Set<String> names) {
-        List<String> doubtful = names.stream().filter(name -> !selection.includes(name, false)).toList();
+        List<String> doubtful =
+                names.stream().filter(name -> !selection.includes(name, false)).toList();
         // Those whose settings cannot be read now are decided when their copies are created.
         source.settings(doubtful, (_, _) -> {}).forEach((name, config) -> {
             ConfigEntry mark = config.get(TopicConfigs.DELAY_SCHEDULE.name());

@@ -239,7 +239,8 @@ class DelayedDeliveryTest {
         String advice = "config unset topic:later.half follows";
 
         CLUSTER.succeed("config unset topic:half follows");
-        await().atMost(TIMEOUT).until(() -> run("", "status").out().replaceAll("\\s+", " ").contains(advice));
+        await().atMost(TIMEOUT)
+                .until(() -> run("", "status").out().replaceAll("\\s+", " ").contains(advice));
 
         CLUSTER.succeed(advice);
         await().atMost(TIMEOUT).until(() -> !run("", "status").out().contains("later.half"));

@@ -127,7 +127,9 @@ class FollowTest {
         try (Admin old = admin(OLD);
                 Admin here = admin(NEW)) {
             NewTopic namesake = new NewTopic("later.mail", 1, (short) 1);
-            old.createTopics(List.of(new NewTopic("mail", 1, (short) 1), namesake)).all().get();
+            old.createTopics(List.of(new NewTopic("mail", 1, (short) 1), namesake))
+                    .all()
+                    .get();
             here.createTopics(List.of(namesake)).all().get();
         }
 

@@ -62,7 +62,8 @@ class ScheduleTopicRulesTest {
 
         apply(set("orders", ON));
 
-        assertThat(image.balance().replicationFactors()).containsEntry(schedule().id(), 3);
+        assertThat(image.balance().replicationFactors())
+                .containsEntry(schedule().id(), 3);
     }
 
     @Test
@@ -181,6 +182,16 @@ class ScheduleTopicRulesTest {
         assertThat(ScheduleTopicRules.levelError(earlier, ON)).get().asString().contains("upgrade finish");
         assertThat(ScheduleTopicRules.levelError(earlier, Map.of(MIN_ISR, "2"))).isEmpty();
         assertThat(ScheduleTopicRules.levelError(image, ON)).isEmpty();
+    }
+
+    @Test
+    void itsNameIsReservedOnlyFromTheFeatureLevelOn() {
+        apply(create("orders", 1, Map.of()));
+        MetadataImage earlier = image.withFeatureLevel(FeatureLevels.Feature.DELAYED_DELIVERY.level() - 1);
+
+        assertThat(ScheduleTopics.isReserved(image, "later.orders")).isTrue();
+        assertThat(ScheduleTopics.isReserved(image, "later.bills")).isFalse();
+        assertThat(ScheduleTopics.isReserved(earlier, "later.orders")).isFalse();
     }
 
     private TopicInfo topic(String name) {

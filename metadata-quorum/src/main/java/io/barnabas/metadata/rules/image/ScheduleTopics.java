@@ -46,6 +46,12 @@ public final class ScheduleTopics {
                 : Optional.empty();
     }
 
+    /** Whether a name is kept for the schedule topic of an existing topic. Below the feature level none is. */
+    public static boolean isReserved(MetadataImage image, String name) {
+        return image.has(FeatureLevels.Feature.DELAYED_DELIVERY)
+                && targetName(name).flatMap(image::topic).isPresent();
+    }
+
     /** Whether a topic with this name and these settings is a schedule topic. */
     public static boolean isSchedule(String name, Map<String, String> settings) {
         return isMarked(settings) && targetName(name).isPresent();

@@ -23,8 +23,12 @@ final class UnopenedSchedules {
     void report(MetadataImage image, Stream<TopicInfo> schedules) {
         Map<String, ScheduleCondition> unopened = schedules
                 .filter(schedule -> Term.isCopy(schedule)
-                        && ScheduleTopics.targetOf(image, schedule).filter(target -> !Term.isCopy(target)).isPresent()
-                        && broker.replica(schedule.id(), 0).filter(replica -> replica.leadership().local()).isPresent())
+                        && ScheduleTopics.targetOf(image, schedule)
+                                .filter(target -> !Term.isCopy(target))
+                                .isPresent()
+                        && broker.replica(schedule.id(), 0)
+                                .filter(replica -> replica.leadership().local())
+                                .isPresent())
                 .map(TopicInfo::name)
                 .collect(Collectors.toMap(name -> name, UnopenedSchedules::condition));
         reported.forEach((name, condition) -> {
@@ -37,7 +41,12 @@ final class UnopenedSchedules {
     }
 
     private static ScheduleCondition condition(String name) {
-        return new ScheduleCondition(0, 0, 0, 0, true,
+        return new ScheduleCondition(
+                0,
+                0,
+                0,
+                0,
+                true,
                 name + " is still a copy; if nothing copies to it any more, open it with 'barnabas config unset topic:"
                         + name + " follows'");
     }

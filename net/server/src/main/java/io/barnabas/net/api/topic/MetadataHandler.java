@@ -143,9 +143,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                         && TopicNames.validationError(name).isEmpty()
                         && broker.quorum().image().topic(name).isEmpty())
                 // An ordinary topic under the name of a schedule topic would accept records and never deliver them.
-                .filter(name -> ScheduleTopics.targetName(name)
-                        .flatMap(broker.quorum().image()::topic)
-                        .isEmpty())
+                .filter(name -> !ScheduleTopics.isReserved(broker.quorum().image(), name))
                 .distinct()
                 .filter(name -> context.access().quietly().allowsTopic(Operation.DESCRIBE, name))
                 .toList();

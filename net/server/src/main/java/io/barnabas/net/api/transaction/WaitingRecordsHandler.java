@@ -93,7 +93,8 @@ public final class WaitingRecordsHandler
                 listing.waiting(),
                 listing.refused(),
                 listing.matching(),
-                listing.records().stream().map(WaitingRecordsHandler::entry).toList(), listing.isIncomplete());
+                listing.records().stream().map(WaitingRecordsHandler::entry).toList(),
+                listing.isIncomplete());
     }
 
     private static ScheduleMessages.Entry entry(Scheduled record) {

@@ -64,7 +64,8 @@ public final class ScheduleIntake implements RecordValidator {
             }
         }
         if (faults.size() < MAX_FAULTS) {
-            Optional<String> refusal = rule.refusal(collector.headers(), record.hasKey(), record.length(), collector.count());
+            Optional<String> refusal =
+                    rule.refusal(collector.headers(), record.hasKey(), record.length(), collector.count());
             if (refusal.isPresent()) {
                 faults.add(new BatchCheck.RecordFault(record.index(), refusal.get()));
             }
