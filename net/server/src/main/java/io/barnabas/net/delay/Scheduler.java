@@ -390,7 +390,6 @@ final class Scheduler {
         if (elapsedMs - publishedMs < TICK_MS) {
             return;
         }
-        publishedMs = elapsedMs;
         // Records that cannot be read yet may be due.
         long overdueMs = isLoaded
                 ? Math.max(schedule.overdueMs(shared.clock().getAsLong()), elapsedMs - advancedMs)
@@ -411,5 +410,7 @@ final class Scheduler {
                                 overdueMs,
                                 false,
                                 obstacle));
+        // Counted from here, so that a slow report leaves time for deliveries.
+        publishedMs = elapsedMs();
     }
 }

@@ -216,18 +216,22 @@ public final class Schedule {
 
     /** Returns for how long the first record of a queue or an intent has been due, at most; 0 when none is due. */
     public long overdueMs(long nowMs) {
-        Stream<Long> queued = IntStream.range(0, waiting.partitions())
+        Stream<Place> queued = IntStream.range(0, waiting.partitions())
                 .boxed()
-                .flatMap(partition -> waiting.due(partition, nowMs, 1).stream())
-                .map(Place::id);
-        return Stream.concat(
-                        queued,
-                        open.values().stream().map(intent -> intent.ids().getFirst()))
-                .flatMap(id -> waiting.find(id).stream())
-                .map(WaitingRecords.Stored::record)
+                .flatMap(partition -> waiting.due(partition, nowMs, 1).stream());
+        Stream<Place> begun = open.values().stream()
+                .flatMap(intent -> waiting.find(intent.ids().getFirst()).stream())
+                .map(stored -> stored.record().place());
+        long overdueMs = 0;
+        for (Place place : Stream.concat(queued, begun).sorted().toList()) {
+            // Records may be large, so only those are read that can raise the result.
+            if (nowMs - place.timeMs() > overdueMs) {
                 // A record that was scheduled for the past is not overdue since then.
-                .map(record -> nowMs - Math.max(record.attemptMs(), record.appendMs()))
-                .reduce(0L, Math::max);
+                long sinceMs = Math.max(place.timeMs(), waiting.get(place.id()).appendMs());
+                overdueMs = Math.max(overdueMs, nowMs - sinceMs);
+            }
+        }
+        return overdueMs;
     }
 
     /** Returns the page of waiting records behind a place: of one key, or of all. */
