@@ -55,9 +55,6 @@ class DelayedDeliveryTest {
         CLUSTER.succeed("topic create orders --partitions 1");
         assertThat(refused("a", "orders --at +1h")).contains("delay.enable=true");
         assertThat(refused("a", "later.orders")).contains("delay.enable=true");
-        try (var producer = producer(Map.of("max.block.ms", "300"))) {
-            assertThatThrownBy(() -> producer.partitionsFor("later.orders")).hasMessageContaining("not present");
-        }
         CLUSTER.succeed("config set topic:orders delay.enable=true");
 
         produce("remind:1\nremind:2\nexpire:3", "orders --key-separator : --at +1h");
@@ -129,6 +126,21 @@ class DelayedDeliveryTest {
             assertThatThrownBy(() -> producer.send(crowded).get()).hasMessageContaining("1001 headers");
         }
         assertThat(waiting("strict")).isEmpty();
+    }
+
+    @Test
+    void anOrdinaryTopicWithTheNameOfAScheduleTopicRefusesOnlyScheduledRecords() throws Exception {
+        CLUSTER.succeed("topic create ordinary --partitions 1");
+
+        try (var producer = producer(Map.of())) {
+            var scheduled = record("later.ordinary", "k", "v", ScheduleHeaders.AFTER, "1h");
+            assertThatThrownBy(() -> producer.send(scheduled).get()).hasMessageContaining("is an ordinary topic");
+            assertThat(producer.send(record("later.ordinary", "k", "v", "trace", "1"))
+                            .get()
+                            .offset())
+                    .as("the topic is created automatically, as in earlier releases")
+                    .isZero();
+        }
     }
 
     @Test

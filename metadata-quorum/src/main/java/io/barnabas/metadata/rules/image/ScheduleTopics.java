@@ -46,7 +46,7 @@ public final class ScheduleTopics {
                 : Optional.empty();
     }
 
-    /** Whether a name is kept for the schedule topic of an existing topic. Below the feature level none is. */
+    /** Whether the schedule topic of an existing topic has this name, or would have it. Never below the feature level. */
     public static boolean isReserved(MetadataImage image, String name) {
         return image.has(FeatureLevels.Feature.DELAYED_DELIVERY)
                 && targetName(name).flatMap(image::topic).isPresent();

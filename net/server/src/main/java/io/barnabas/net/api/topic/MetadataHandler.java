@@ -8,7 +8,6 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.api.AuthorizedOperations;
@@ -142,8 +141,6 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 .filter(name -> name != null
                         && TopicNames.validationError(name).isEmpty()
                         && broker.quorum().image().topic(name).isEmpty())
-                // An ordinary topic under the name of a schedule topic would accept records and never deliver them.
-                .filter(name -> !ScheduleTopics.isReserved(broker.quorum().image(), name))
                 .distinct()
                 .filter(name -> context.access().quietly().allowsTopic(Operation.DESCRIBE, name))
                 .toList();

@@ -49,6 +49,19 @@ interface IntakeRule {
     }
 
     /**
+     * Returns the rule of an ordinary topic with the name of a schedule topic, which would never deliver a scheduled record. A
+     * producer that schedules before {@code delay.enable} is set may have such a topic created automatically.
+     */
+    static IntakeRule ofNamesake(TopicInfo topic) {
+        return (headers, _, _, _) -> headers.isEmpty()
+                ? Optional.empty()
+                : Optional.of("it has the header " + headers.getFirst().key() + ", but '" + topic.name()
+                        + "' is an ordinary topic and would never deliver it; delete that topic if its records are not"
+                        + " needed, and set " + ScheduleTopics.ENABLE + "=true for '"
+                        + ScheduleTopics.targetName(topic.name()).orElseThrow() + "'");
+    }
+
+    /**
      * Returns the rule of a schedule topic. It refuses now what the target would refuse when no producer is waiting for the answer.
      *
      * @param node the node's settings

@@ -45,6 +45,9 @@ public final class ScheduleIntake implements RecordValidator {
             MetadataImage image = broker.quorum().image();
             return new ScheduleIntake(IntakeRule.ofTarget(image, topic), schemas, topic);
         }
+        if (ScheduleTopics.isReserved(broker.quorum().image(), topic.name())) {
+            return new ScheduleIntake(IntakeRule.ofNamesake(topic), schemas, topic);
+        }
         return schemas.validator(topic);
     }
 
