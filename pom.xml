@@ -47,7 +47,7 @@
     <test.locale/>
     <!-- The tests that run, as JUnit's tag expressions. These are the first tier; the profiles cluster and long are the others. -->
     <included.tests/>
-    <excluded.tests>cluster | long</excluded.tests>
+    <excluded.tests>cluster | long | manual</excluded.tests>
     <!-- Whether the tests with the tag "search" run with their full bounds. -->
     <search.full>false</search.full>
     <!-- Seconds of an open search for each fuzz target; empty for a fixed number of runs, which -Dseed=N repeats. -->
@@ -740,6 +740,16 @@
         <excluded.tests/>
       </properties>
     </profile>
+    <!-- The fourth tier: the commands of the manual's task pages. -->
+    <profile>
+      <id>manual</id>
+      <properties>
+        <included.tests>manual</included.tests>
+        <excluded.tests/>
+        <!-- A test starts up to four nodes, and a JVM for each command. -->
+        <test.forks>2</test.forks>
+      </properties>
+    </profile>
     <!-- Error Prone on all sources and NullAway on the main ones: mvn -B -Plint test-compile -->
     <profile>
       <id>lint</id>
@@ -808,7 +818,7 @@
     <profile>
       <id>quick</id>
       <properties>
-        <excluded.tests>cluster | long | search</excluded.tests>
+        <excluded.tests>cluster | long | manual | search</excluded.tests>
       </properties>
       <build>
         <plugins>

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.annotation.Testable;
 
 /**
- * Checks that every test of every module runs in one of the three tiers, and that the first tier stays short. Reads the compiled
+ * Checks that every test of every module runs in one of the tiers, and that the first tier stays short. Reads the compiled
  * tests of the other modules, so they must be part of the build ({@code -am}).
  */
 class TestTiersTest {
@@ -38,8 +38,8 @@ class TestTiersTest {
     private static final Path ROOT = Path.of("..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
 
-    private static final Set<String> LATER_TIERS = Set.of("cluster", "long");
-    private static final Set<String> KNOWN_TAGS = Set.of("cluster", "long", "search", "in-turn");
+    private static final Set<String> LATER_TIERS = Set.of("cluster", "long", "manual");
+    private static final Set<String> KNOWN_TAGS = Set.of("cluster", "long", "manual", "search", "in-turn");
 
     /** The calls that start a Raft server, a node or the distribution, as the beginnings of their full names. */
     private static final List<String> STARTS = List.of(
@@ -50,7 +50,8 @@ class TestTiersTest {
             "io.barnabas.cli.Shell.<init>(",
             "io.barnabas.cli.local.LocalCluster.start(",
             "io.barnabas.cli.testing.BarnabasExtension.",
-            "io.barnabas.chaos.run.AttackRun.");
+            "io.barnabas.chaos.run.AttackRun.",
+            "io.barnabas.chaos.manual.site.Site.machine(");
 
     /**
      * The tests of the first tier that may do so. {@code DemoIT} kills a leader and reads every record back, {@code ReleaseDataTest}

@@ -1,0 +1,51 @@
+package io.barnabas.chaos.manual.site;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.parser.IncludeSourceSpans;
+import org.commonmark.parser.Parser;
+
+/**
+ * A fenced block of a page: commands ({@code sh}) or the content of a file (any other language).
+ *
+ * @param place the page and the line
+ * @param output the {@code text} blocks between this block and the next one, which show what the commands print
+ */
+public record Block(String place, String language, String text, ShownOutput output) {
+
+    /** Tests run in their module's directory. */
+    public static final Path DOCS = Path.of("../docs");
+
+    private static final Parser PARSER =
+            Parser.builder().includeSourceSpans(IncludeSourceSpans.BLOCKS).build();
+
+    /** Reads the blocks of a page, whose path is relative to {@link #DOCS}. */
+    public static List<Block> of(String page) throws IOException {
+        List<Block> blocks = new ArrayList<>();
+        PARSER.parse(Files.readString(DOCS.resolve(page))).accept(new AbstractVisitor() {
+            @Override
+            public void visit(FencedCodeBlock fence) {
+                if (!fence.getInfo().equals("text")) {
+                    int line = fence.getSourceSpans().getFirst().getLineIndex() + 1;
+                    blocks.add(new Block(page + ":" + line, fence.getInfo(), fence.getLiteral(), new ShownOutput("")));
+                } else if (!blocks.isEmpty()) {
+                    blocks.add(blocks.removeLast().showing(fence.getLiteral()));
+                }
+            }
+        });
+        return blocks;
+    }
+
+    public boolean isCommands() {
+        return language.equals("sh");
+    }
+
+    private Block showing(String more) {
+        return new Block(place, language, text, new ShownOutput(output.text() + more));
+    }
+}
