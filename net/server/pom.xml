@@ -157,9 +157,12 @@
       <resource>
         <directory>../../docs</directory>
         <includes>
-          <include>*.md</include>
+          <include>**/*.md</include>
           <include>images/*</include>
         </includes>
+        <excludes>
+          <exclude>examples/**</exclude>
+        </excludes>
         <targetPath>io/barnabas/net/manual/docs</targetPath>
       </resource>
     </resources>

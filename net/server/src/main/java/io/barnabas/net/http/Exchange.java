@@ -125,6 +125,14 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
                 describe(response, reply);
                 finish(channel, response);
             }
+            case Reply.Moved moved -> {
+                DefaultFullHttpResponse response =
+                        new DefaultFullHttpResponse(version, HttpResponseStatus.MOVED_PERMANENTLY);
+                response.headers().set(HttpHeaderNames.LOCATION, moved.location());
+                HttpUtil.setContentLength(response, 0);
+                describe(response, reply);
+                finish(channel, response);
+            }
             case Reply.Stream stream -> {
                 HttpResponse response = new DefaultHttpResponse(version, HttpResponseStatus.OK);
                 // For a client of HTTP/1.0 the end of the connection marks the end of the answer.

@@ -2,6 +2,7 @@ package io.barnabas.net.http;
 
 import io.barnabas.net.manual.Manual;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Serves the manual of this version. */
 final class ManualPage implements Page {
@@ -11,8 +12,12 @@ final class ManualPage implements Page {
     @Override
     public Reply answer(PageRequest visit) throws RefusedException, IOException {
         String name = visit.path().equals(PATH) ? Manual.START : visit.path().substring(PATH.length());
-        byte[] file =
-                new Manual().file(name).orElseThrow(() -> new RefusedException(404, "the manual has no page " + name));
+        Manual manual = new Manual();
+        Optional<String> moved = manual.redirect(name);
+        if (moved.isPresent()) {
+            return new Reply.Moved(moved.get());
+        }
+        byte[] file = manual.file(name).orElseThrow(() -> new RefusedException(404, "the manual has no page " + name));
         return new Reply.Whole(200, AssetsPage.type(name), file);
     }
 }

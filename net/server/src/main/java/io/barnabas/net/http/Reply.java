@@ -15,6 +15,14 @@ sealed interface Reply {
     /** An answer that is sent piece by piece, for as long as the client stays. */
     record Stream(String type, Writer writer) implements Reply {}
 
+    /** A permanent redirect to an address that is relative to the request's. */
+    record Moved(String location) implements Reply {
+        @Override
+        public String type() {
+            return "text/plain; charset=utf-8";
+        }
+    }
+
     /** Writes the pieces of an answer; each {@code flush} sends one. */
     @FunctionalInterface
     interface Writer {

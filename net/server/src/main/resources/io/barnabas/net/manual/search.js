@@ -1,6 +1,7 @@
-// Finds the sections that hold all words, those first that have them in their heading.
+// Finds the sections that contain all words. Sections with the words in their heading come first.
 const MOST = 12
 const AROUND = 70
+const ROOT = document.currentScript.src
 const input = document.getElementById('search')
 const found = document.getElementById('found')
 
@@ -25,12 +26,12 @@ function show() {
     .slice(0, MOST)
   found.replaceChildren(...sections.map((section) => {
     const link = document.createElement('a')
-    link.href = section.page + (section.anchor && `#${section.anchor}`)
+    link.href = new URL(section.page + (section.anchor && `#${section.anchor}`), ROOT)
     link.append(line('b', section.heading), line('small', section.title), line('p', excerpt(section.text, words[0])))
     return link
   }))
   if (words.length > 0 && sections.length === 0) {
-    found.append(line('p', 'Nothing holds all of these words.'))
+    found.append(line('p', 'No section contains all of these words.'))
   }
   found.hidden = words.length === 0
 }

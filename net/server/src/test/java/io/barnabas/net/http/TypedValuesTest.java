@@ -68,6 +68,7 @@ class TypedValuesTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         switch (reply) {
             case Reply.Whole whole -> out.write(whole.body());
+            case Reply.Moved moved -> throw new AssertionError(moved);
             case Reply.Stream stream -> stream.writer().write(out);
         }
         return out.toString(StandardCharsets.UTF_8);

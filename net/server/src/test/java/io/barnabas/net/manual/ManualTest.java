@@ -3,67 +3,113 @@ package io.barnabas.net.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class ManualTest {
 
-    private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"#]*)(?:#([^\"]*))?\"");
+    private static final Path DOCS = Path.of("../../docs");
+    private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"]*)\"");
+    private static final Map<String, String> SITE = new HashMap<>();
 
     private static Manual manual;
 
-    static List<String> pages() throws IOException {
+    @BeforeAll
+    static void renderTheSite() throws IOException {
         manual = new Manual();
-        return manual.names().stream().filter(name -> name.endsWith(".html")).toList();
-    }
-
-    private static String read(String name) throws IOException {
-        return new String(
-                manual.file(name).orElseThrow(() -> new AssertionError("no " + name)), StandardCharsets.UTF_8);
-    }
-
-    @ParameterizedTest
-    @MethodSource("pages")
-    void everyLinkLeadsSomewhereAndNothingIsFetchedFromElsewhere(String page) throws IOException {
-        String html = read(page);
-
-        assertThat(html).doesNotContainPattern("src=\"https?:|<link[^>]*https?:");
-        for (MatchResult link : LINK.matcher(html).results().toList()) {
-            String target = link.group(1).isEmpty() ? page : link.group(1);
-            if (!target.startsWith("http")) {
-                String found = read(target);
-                if (link.group(2) != null) {
-                    assertThat(found).as(link.group()).contains("id=\"" + link.group(2) + "\"");
-                }
-            }
+        for (String name : manual.names()) {
+            byte[] file = manual.file(name).orElseThrow(() -> new AssertionError("the site has no " + name));
+            SITE.put(name, new String(file, StandardCharsets.UTF_8));
         }
+    }
+
+    private static boolean exists(URI address) {
+        String file = SITE.get(address.getPath());
+        return file != null && (address.getFragment() == null || file.contains("id=\"" + address.getFragment() + "\""));
+    }
+
+    private static Stream<String> links(String html) {
+        return LINK.matcher(html).results().map((MatchResult link) -> link.group(1));
+    }
+
+    @Test
+    void everyLinkLeadsSomewhereAndNothingIsFetchedFromElsewhere() {
+        List<String> pages =
+                SITE.keySet().stream().filter(name -> name.endsWith(".html")).toList();
+
+        assertThat(pages).hasSizeGreaterThan(20).allSatisfy(page -> {
+            assertThat(SITE.get(page)).doesNotContainPattern("src=\"https?:|<link[^>]*https?:");
+            assertThat(links(SITE.get(page))
+                            .filter(link -> !link.startsWith("http"))
+                            .filter(link -> !exists(URI.create(page).resolve(link))))
+                    .as("broken links of %s", page)
+                    .isEmpty();
+        });
     }
 
     @Test
     void everyDocumentIsInTheContents() throws IOException {
-        List<String> pages = pages();
-        try (Stream<Path> documents = Files.list(Path.of("../../docs"))) {
-            assertThat(documents.map(Path::getFileName).map(Path::toString).filter(name -> name.endsWith(".md")))
-                    .allSatisfy(name -> assertThat(pages)
-                            .contains(name.equals("README.md") ? Manual.START : name.replace(".md", ".html")));
+        try (Stream<Path> files = Files.walk(DOCS)) {
+            assertThat(files.map(file -> DOCS.relativize(file).toString())
+                            .filter(name -> name.endsWith(".md") && !name.startsWith("examples/"))
+                            .filter(name -> !SITE.containsKey(Document.addressOf(name))))
+                    .as("pages that docs/README.md does not list")
+                    .isEmpty();
         }
     }
 
     @Test
-    void aSearchFindsSectionsByTheirText() throws IOException {
-        pages();
+    void everyOldAddressLeadsToASectionThatExists() throws IOException {
+        assertThat(Resources.text("moved.txt")
+                        .lines()
+                        .filter(line -> !line.startsWith("#"))
+                        .filter(line -> !exists(URI.create(Document.addressOf(line.split(" +", 2)[1])))))
+                .as("lines of moved.txt whose target is missing")
+                .isEmpty();
+    }
 
-        assertThat(read("sections.js")).startsWith("window.sections = [").contains("min.insync.replicas");
+    @Test
+    void theConsoleLinksToPagesThatHaveNotMoved() throws IOException {
+        Pattern link = Pattern.compile("\"manual/([^\"]+)\"");
+        try (Stream<Path> files = Files.list(Path.of("src/main/resources/io/barnabas/net/http/console"))) {
+            assertThat(files.filter(file -> file.toString().endsWith(".js"))
+                            .flatMap(file -> link.matcher(read(file)).results())
+                            .map(found -> URI.create(found.group(1))))
+                    .isNotEmpty()
+                    .allMatch(address -> exists(address)
+                            && manual.redirect(address.getPath()).isEmpty());
+        }
+    }
+
+    @Test
+    void aSearchFindsSectionsByTheirText() {
+        assertThat(SITE.get("sections.js")).startsWith("window.sections = [").contains("min.insync.replicas");
+    }
+
+    @Test
+    void otherFilesOfTheJarAreNotServed() throws IOException {
         assertThat(manual.file("../page.html")).isEmpty();
         assertThat(manual.file("images/../../page.html")).isEmpty();
         assertThat(manual.file("nothing.html")).isEmpty();
+        assertThat(manual.redirect("nothing.html")).isEmpty();
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
