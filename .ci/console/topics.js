@@ -229,7 +229,7 @@ async function managing({ page, visit, go, see, button, command, confirm, cancel
 
   await go('Manage')
   await enter(form('Replication factor'), 'Replicas', '4')
-  await see('needs as many nodes')
+  await see('needs that many nodes')
   await enter(form('Replication factor'), 'Replicas', '2')
   await see('3 replicas of 3 partitions will be deleted', dialog)
   await confirm()

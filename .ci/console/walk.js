@@ -222,7 +222,7 @@ async function main() {
   await see('records to read', 60000)
   await see('5 partitions are not in the sum')
   await go('Overview')
-  await see('is away', 30000)
+  await see('down or unreachable', 30000)
   await see('billing')
   await shoot('node-away')
   await go('Topics')

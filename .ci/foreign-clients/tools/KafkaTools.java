@@ -73,12 +73,12 @@ public class KafkaTools extends ToolRun {
                 .prints("Created topic tools\\.");
         run(TopicCommand::main, topics, "--create", "--topic", "tools", "--partitions", "3")
                 .fails()
-                .prints("Topic 'tools' already exists|topic 'tools' exists already");
+                .prints("Topic 'tools' exists|topic 'tools' already exists ");
         run(TopicCommand::main, topics, "--create", "--if-not-exists", "--topic", "tools")
                 .succeeds();
         run(TopicCommand::main, topics, "--create", "--topic", "wide", "--replication-factor", "4")
                 .fails()
-                .prints("replication factor 4 needs as many nodes, but only 3");
+                .prints("replication factor 4 needs that many nodes, but only 3");
         run(TopicCommand::main, topics, "--create", "--topic", "placed", "--replica-assignment", "2:3,3:1")
                 .succeeds();
         runUntil("Partition: 1\\s+Leader: \\d", TopicCommand::main, topics, "--describe", "--topic", "placed")
@@ -95,7 +95,7 @@ public class KafkaTools extends ToolRun {
                 .prints("Partition: 4\\s+Leader: \\d\\s+Replicas: \\d,\\d,\\d\\s+Isr: \\d,\\d,\\d");
         run(TopicCommand::main, topics, "--alter", "--topic", "tools", "--partitions", "2")
                 .fails()
-                .prints("can only grow");
+                .prints("can only be increased");
         run(TopicCommand::main, topics, "--describe", "--under-replicated-partitions")
                 .succeeds()
                 .printsNothing();

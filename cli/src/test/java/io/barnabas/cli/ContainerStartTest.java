@@ -117,7 +117,7 @@ class ContainerStartTest extends ContainerFixture {
 
         assertThat(start.settings()).contains(entry("log.dirs", path("var/lib/kafka/data")));
         assertThat(start.said()).hasSize(2);
-        assertThat(start.words()).contains("not in log.dirs=", "mounted at " + path("my scripts") + ";");
+        assertThat(start.words()).contains("because log.dirs=", "mounted at " + path("my scripts") + ";");
     }
 
     @Test
@@ -133,7 +133,7 @@ class ContainerStartTest extends ContainerFixture {
     void recordsOutsideAllVolumesAreNamed() throws Exception {
         mount("/own");
 
-        assertThat(start("KAFKA_LOG_DIRS=" + path("logs")).words()).contains(path("logs") + " is in no volume");
+        assertThat(start("KAFKA_LOG_DIRS=" + path("logs")).words()).contains(path("logs") + " is not in a volume");
     }
 
     @Test
@@ -179,7 +179,7 @@ class ContainerStartTest extends ContainerFixture {
                         .settings())
                 .containsEntry("listener.security.protocol.map", "CONTROLLER:PLAINTEXT");
         assertThat(start("KAFKA_NUM_PARTITIONS=\"3\"").words())
-                .contains("quotes around the value of KAFKA_NUM_PARTITIONS");
+                .contains("value of KAFKA_NUM_PARTITIONS includes its surrounding quotes");
     }
 
     @Test
@@ -197,7 +197,7 @@ class ContainerStartTest extends ContainerFixture {
         write("var/lib/kafka/data/__cluster_metadata-0/00000000000000000000.log", "");
         mount("/var/lib/kafka/data");
 
-        assertThat(start().refusal()).contains("data of Apache Kafka");
+        assertThat(start().refusal()).contains("data");
         assertThat(root.resolve("own")).doesNotExist();
     }
 
@@ -219,7 +219,7 @@ class ContainerStartTest extends ContainerFixture {
 
         assertThat(start(keeper, "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=3").refusal())
                 .contains("set KAFKA_CONTROLLER_QUORUM_VOTERS");
-        assertThat(start(keeper).words()).contains("a cluster of its own");
+        assertThat(start(keeper).words()).contains("single-node cluster");
         assertThat(start(keeper, THREE).words()).isEmpty();
     }
 
@@ -274,7 +274,7 @@ class ContainerStartTest extends ContainerFixture {
     @Test
     void usersAreHandedOverAndTheirPasswordsAreInNoSettings() throws Exception {
         String listeners = "KAFKA_LISTENERS=SASL_PLAINTEXT://:9092";
-        assertThat(start(listeners).words()).contains("nobody can log in");
+        assertThat(start(listeners).words()).contains("no user could authenticate");
         assertThat(root.resolve("own/data/first-users.properties"))
                 .as("no users are left")
                 .doesNotExist();

@@ -41,7 +41,7 @@ class ContainerWurstmeisterTest extends ContainerFixture {
             BROKER_ID_COMMAND=echo kafka-1                                     ~ BROKER_ID_COMMAND printed 'kafka-1'
             RACK_COMMAND=exit 7                                                ~ RACK_COMMAND failed with exit code 7
             KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://h:_{PORT_COMMAND}           ~ PORT_COMMAND is not set
-            KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://_{HOST_COMMAND}:1           ~ _{HOST_COMMAND}, which is not a placeholder
+            KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://_{HOST_COMMAND}:1           ~ _{HOST_COMMAND}, which is not a valid placeholder
             CUSTOM_INIT_SCRIPT=true                                            ~ CUSTOM_INIT_SCRIPT is not run
             KAFKA_CREATE_TOPICS=a:1:1:compact,delete, b:1:3                    ~ topic 'b' 3 replicas
             """)
@@ -147,9 +147,9 @@ class ContainerWurstmeisterTest extends ContainerFixture {
     void aPortThatDockerWouldHaveToldIsNamed() throws Exception {
         mount("/run/docker.sock");
 
-        assertThat(start("KAFKA_ADVERTISED_HOST_NAME=h").words()).contains("clients are sent to h:9092");
+        assertThat(start("KAFKA_ADVERTISED_HOST_NAME=h").words()).contains("h:9092 is advertised to clients");
         assertThat(start("KAFKA_ADVERTISED_HOST_NAME=h", "KAFKA_ADVERTISED_PORT=1")
                         .words())
-                .doesNotContain("clients are sent");
+                .doesNotContain("advertised to clients");
     }
 }

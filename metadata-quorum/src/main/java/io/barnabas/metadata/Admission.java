@@ -136,7 +136,7 @@ final class Admission {
             while (!node.isClosed()) {
                 Thread.sleep(PAUSE_MS);
             }
-            LOG.info("Ratis has closed the metadata server of node {}; it is opened again", config.nodeId());
+            LOG.info("Ratis has closed the metadata server of node {}; reopening it", config.nodeId());
             node.reopen();
             while (!isInConfiguration()) {
                 Thread.sleep(PAUSE_MS);
@@ -195,7 +195,7 @@ final class Admission {
                 && known == State.UNKNOWN
                 && obstacle.isEmpty()
                 && seenEmpty.containsAll(answers.keySet())) {
-            LOG.info("no voter holds any metadata: node {} votes in a new cluster", config.nodeId());
+            LOG.info("no voter has any metadata: node {} becomes a voter of a new cluster", config.nodeId());
             if (config.isOnlyVoter()) {
                 config.peers().beforeFounding();
             }
@@ -248,8 +248,8 @@ final class Admission {
             throws IOException, InterruptedException, TimeoutException {
         if (mark.read() != State.RETURNING) {
             LOG.warn(
-                    "node {} has a vote in the metadata quorum, but its files are gone from {}: it gives up its vote"
-                            + " and gets it back when it has caught up",
+                    "node {} is a voter of the metadata quorum, but its files are missing from {}: it"
+                            + " stops voting until it has caught up",
                     config.nodeId(),
                     config.storage());
             mark.write(State.RETURNING);
@@ -284,13 +284,13 @@ final class Admission {
         String reason = reason(refusal);
         if (!reason.equals(told)) {
             told = reason;
-            LOG.info("node {} does not let this node follow yet: {}", leader, reason);
+            LOG.info("node {} does not accept this node as a follower yet: {}", leader, reason);
         }
     }
 
     static String reason(Exception refusal) {
         return refusal instanceof ReconfigurationInProgressException
-                ? "its quorum takes one change of members at a time, and this node waits its turn"
+                ? "its quorum allows one membership change at a time, and another change is in progress"
                 : refusal.toString();
     }
 
@@ -302,7 +302,7 @@ final class Admission {
                     return;
                 }
             } catch (MetadataUnavailableException e) {
-                LOG.info("node {} has no vote in the metadata quorum yet: {}", config.nodeId(), e.getMessage());
+                LOG.info("node {} is not a voter of the metadata quorum yet: {}", config.nodeId(), e.getMessage());
             }
             Thread.sleep(PAUSE_MS);
         }
@@ -314,7 +314,7 @@ final class Admission {
             return;
         }
         complainedNs = now;
-        LOG.warn("node {} holds no metadata and waits to be let into the metadata quorum. {}", config.nodeId(), reason);
+        LOG.warn("node {} has no metadata and is waiting to join the metadata quorum. {}", config.nodeId(), reason);
     }
 
     private String reason(State known, Map<RaftPeerId, Answer> answers) {
@@ -329,17 +329,16 @@ final class Admission {
         // majority.
         boolean founded = known != State.UNKNOWN || answers.values().stream().anyMatch(Answer.Holds.class::isInstance);
         if (founded && knowsVoters && voters.contains(self) && voters.size() - empty.size() - 1 <= voters.size() / 2) {
-            return "A majority of the voters has lost its metadata (this node"
-                    + (empty.isEmpty() ? "" : " and " + empty)
-                    + "); see 'When the metadata quorum is lost' in docs/operations.md";
+            return "A majority of the voters have lost their metadata (this node"
+                    + (empty.isEmpty() ? "" : " and " + empty) + "); see docs/operate/recover/majority-lost.md";
         }
         List<String> silent = answers.values().stream()
                 .flatMap(answer -> answer instanceof Answer.Silent(String why) ? Stream.of(why) : Stream.empty())
                 .sorted()
                 .toList();
         if (!silent.isEmpty()) {
-            return "Voters " + ids(answers, Answer.Silent.class) + " do not answer: " + String.join("; ", silent)
-                    + (founded ? "" : ". A new cluster begins when all its voters run");
+            return "Voters " + ids(answers, Answer.Silent.class) + " do not respond: " + String.join("; ", silent)
+                    + (founded ? "" : ". A new cluster starts when all its voters are running");
         }
         return "The other voters have no leader yet";
     }

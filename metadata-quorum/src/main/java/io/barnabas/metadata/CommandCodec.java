@@ -35,7 +35,7 @@ final class CommandCodec {
             default -> FeatureLevels.OLDEST;
         };
         if (level > FeatureLevels.NEWEST) {
-            throw new NewerReleaseException("that the cluster is at feature level " + level);
+            throw new NewerReleaseException("metadata at feature level " + level);
         }
         return envelope.command();
     }

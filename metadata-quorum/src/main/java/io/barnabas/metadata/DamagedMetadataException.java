@@ -18,9 +18,9 @@ public final class DamagedMetadataException extends IOException {
 
     private DamagedMetadataException(String damage, Path storage, @Nullable Throwable cause) {
         super(
-                damage + ". If other voters of the metadata quorum run, move " + storage
-                        + " away and start this node again: it gets everything from them. Without other voters, put"
-                        + " the directory back from a copy",
+                damage + ". If other voters of the metadata quorum are running, move " + storage
+                        + " elsewhere and restart this node, which then fetches the metadata from them. If there"
+                        + " are no other voters, restore the directory from a backup",
                 cause);
         this.damage = damage;
     }

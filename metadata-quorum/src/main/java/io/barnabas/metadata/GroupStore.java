@@ -184,7 +184,7 @@ final class GroupStore implements GroupRecords, AutoCloseable {
         try {
             open().checkpoint(target);
         } catch (RocksDBException e) {
-            throw new IOException("a checkpoint of the groups cannot be made: " + e.getMessage(), e);
+            throw new IOException("cannot create a checkpoint of the groups: " + e.getMessage(), e);
         } finally {
             lock.readLock().unlock();
         }

@@ -125,7 +125,7 @@ final class LeaderDuties implements AutoCloseable {
                 invitation = updateMembers(division);
             }
         } catch (IOException | RuntimeException e) {
-            LOG.warn("the metadata leader's duties failed, next try in {} ms", TICK_MS, e);
+            LOG.warn("a periodic task of the metadata leader failed; retrying in {} ms", TICK_MS, e);
         }
     }
 
@@ -157,7 +157,8 @@ final class LeaderDuties implements AutoCloseable {
         int factor = adaptiveTimeout.look(clockMs.getAsLong(), info.getCurrentTerm(), info.getLeaderId() != null);
         if (((DivisionPropertiesImpl) division.properties()).stretch(factor)) {
             LOG.info(
-                    "elections of the metadata quorum: the time limits are {} times those configured, up to {} ms",
+                    "the election timeouts of the metadata quorum are now {} times the configured"
+                            + " values, at most {} ms",
                     factor,
                     division.properties().maxRpcTimeoutMs());
         }
@@ -210,7 +211,7 @@ final class LeaderDuties implements AutoCloseable {
             }
             if (gone) {
                 LOG.info(
-                        "connection refused at {}: the process of node {} is gone",
+                        "connection refused at {}: the process of node {} is not running",
                         suspect.metadataAddress(),
                         suspect.id());
                 decide(new MetadataCommand.FenceNode(suspect.id(), suspect.epoch()));

@@ -82,11 +82,12 @@ final class LeaderRequests {
                 failure = e;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new MetadataUnavailableException("this node stops", e);
+                throw new MetadataUnavailableException("this node is stopping", e);
             }
             if (failure instanceof StateMachineException) {
                 throw new MetadataUnavailableException(
-                        "the quorum's leader cannot take the request: " + failure.getMessage(), failure);
+                        "the leader of the metadata quorum cannot accept the request: " + failure.getMessage(),
+                        failure);
             }
             if (System.nanoTime() - deadline >= 0) {
                 throw unavailable(failure);
@@ -138,7 +139,7 @@ final class LeaderRequests {
 
     static MetadataUnavailableException unavailable(@Nullable Throwable cause) {
         return new MetadataUnavailableException(
-                "no majority of the metadata quorum answered in time"
+                "no majority of the metadata quorum responded in time"
                         + (cause == null || cause.getMessage() == null ? "" : ": " + cause.getMessage()),
                 cause);
     }
@@ -244,7 +245,7 @@ final class LeaderRequests {
             Thread.sleep(PAUSE_MS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new MetadataUnavailableException("this node stops", e);
+            throw new MetadataUnavailableException("this node is stopping", e);
         }
     }
 }

@@ -42,8 +42,8 @@ final class MembershipMark {
             return State.valueOf(written);
         } catch (IllegalArgumentException e) {
             throw new IOException(
-                    file + " is damaged: it says neither MEMBER nor RETURNING. Write RETURNING into it if the node has"
-                            + " lost its metadata, else MEMBER",
+                    file + " is damaged: expected MEMBER or RETURNING. Write RETURNING into the file if the"
+                            + " node has lost its metadata; otherwise write MEMBER",
                     e);
         }
     }

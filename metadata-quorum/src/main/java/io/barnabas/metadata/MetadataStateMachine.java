@@ -270,7 +270,7 @@ final class MetadataStateMachine extends BaseStateMachine {
         storage.save(applied, ImageCodec.encode(image), groups::checkpoint);
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNs);
         if (tookMs > SLOW_SNAPSHOT_MS) {
-            LOG.warn("a snapshot of the metadata took {} ms, during which this node applied nothing", tookMs);
+            LOG.warn("a metadata snapshot took {} ms, during which this node applied no metadata changes", tookMs);
         }
         return applied.getIndex();
     }

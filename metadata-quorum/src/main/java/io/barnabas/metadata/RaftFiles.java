@@ -96,14 +96,14 @@ final class RaftFiles {
         if (!segments.isEmpty() && segments.getFirst().first() > snapshot + 1) {
             throw damaged(
                     snapshots,
-                    "it holds no snapshot of what was before entry "
-                            + segments.getFirst().first() + ", with which the log begins",
+                    "it has no snapshot of the state before entry "
+                            + segments.getFirst().first() + ", at which the log starts",
                     null);
         }
         if (segments.isEmpty() && snapshot >= 0 && hasOthers) {
             // The log continues after its snapshots, and a leader never sends entries again that this node has
             // acknowledged.
-            throw damaged(current, "it holds no log", null);
+            throw damaged(current, "it contains no log", null);
         }
         long next = -1;
         for (Segment segment : segments) {
@@ -113,7 +113,10 @@ final class RaftFiles {
         if (!segments.isEmpty() && next <= snapshot) {
             // A snapshot covers entries that were in the log. Ratis would go on after the snapshot, and never agree
             // with a leader.
-            throw damaged(current, "the log ends with entry " + (next - 1) + ", but had entry " + snapshot, null);
+            throw damaged(
+                    current,
+                    "the log ends at entry " + (next - 1) + ", but previously contained entry " + snapshot,
+                    null);
         }
         checkConfiguration(current.resolve("raft-meta.conf"), Math.max(snapshot, next - 1));
         DurableFiles.force(current);
@@ -143,7 +146,7 @@ final class RaftFiles {
 
     private void checkVote(Path file) throws IOException {
         if (!Files.exists(file)) {
-            throw damaged(file, "it is missing, and with it the term and vote of this node", null);
+            throw damaged(file, "the file is missing, so the term and vote of this node are unknown", null);
         }
         Properties properties = new Properties();
         try (Reader reader = Files.newBufferedReader(file)) {
@@ -153,7 +156,7 @@ final class RaftFiles {
         }
         if (!properties.getProperty("term", "").matches("\\d{1,18}")
                 || !properties.getProperty("votedFor", "?").matches("\\d*")) {
-            throw damaged(file, "it holds no term and vote", null);
+            throw damaged(file, "it contains no term and vote", null);
         }
     }
 
@@ -168,13 +171,16 @@ final class RaftFiles {
         try (InputStream in = Files.newInputStream(file)) {
             LogEntryProto entry = LogEntryProto.parseFrom(in);
             if (!entry.hasConfigurationEntry()) {
-                throw damaged(file, "it does not name the voters", null);
+                throw damaged(file, "it does not list the voters", null);
             }
             if (entry.getIndex() > last) {
-                throw damaged(current, "the log ends with entry " + last + ", but had entry " + entry.getIndex(), null);
+                throw damaged(
+                        current,
+                        "the log ends at entry " + last + ", but previously contained entry " + entry.getIndex(),
+                        null);
             }
         } catch (InvalidProtocolBufferException e) {
-            throw damaged(file, "it does not name the voters", e);
+            throw damaged(file, "it does not list the voters", e);
         }
     }
 
@@ -261,7 +267,7 @@ final class RaftFiles {
         if (expected >= 0 && segment.first() != expected) {
             throw damaged(
                     segment.file(),
-                    "it begins with entry " + segment.first() + ", but the segment before ends at " + (expected - 1),
+                    "it starts at entry " + segment.first() + ", but the previous segment ends at " + (expected - 1),
                     null);
         }
         Extent whole = new Extent(segment.first());
@@ -275,7 +281,10 @@ final class RaftFiles {
             if (!SegmentTail.cut(segment.file(), whole.bytes, whole.next)) {
                 throw validationError != null
                         ? validationError
-                        : damaged(segment.file(), "entry " + whole.next + " is missing before others", null);
+                        : damaged(
+                                segment.file(),
+                                "entry " + whole.next + " is missing, although later entries exist",
+                                null);
             }
         } else if (validationError != null) {
             throw validationError;
@@ -297,7 +306,8 @@ final class RaftFiles {
 
         private void add(LogEntryProto entry) {
             if (entry.getIndex() != next) {
-                throw new IllegalStateException("entry " + entry.getIndex() + " stands where " + next + " belongs");
+                throw new IllegalStateException(
+                        "found entry " + entry.getIndex() + " where entry " + next + " was expected");
             }
             next++;
             int length = entry.getSerializedSize();

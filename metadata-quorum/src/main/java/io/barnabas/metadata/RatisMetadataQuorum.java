@@ -177,7 +177,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
             }
             Path aside = config.storage().resolveSibling(config.storage().getFileName() + "-damaged");
             LOG.error(
-                    "{}. This node asks the other voters for everything; what it had is kept in {}",
+                    "{}. This node fetches all metadata from the other voters; its previous files are" + " kept in {}",
                     e.damage(),
                     aside,
                     e);
@@ -283,7 +283,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
             applied.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw new MetadataUnavailableException(
-                    "the change is decided, but this node is behind the metadata quorum: it has applied entry "
+                    "the change is committed, but this node is behind the metadata quorum: it has" + " applied entry "
                             + appliedIndex() + ", not yet " + index,
                     e);
         }
@@ -297,7 +297,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         try {
             admitted.get(config.proposalTimeout().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw new MetadataUnavailableException("this node waits to be let into the metadata quorum", e);
+            throw new MetadataUnavailableException("this node is waiting to join the metadata quorum", e);
         }
     }
 
@@ -332,7 +332,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         try {
             threads.execute(task);
         } catch (RejectedExecutionException e) {
-            future.completeExceptionally(new MetadataUnavailableException("this node stops", e));
+            future.completeExceptionally(new MetadataUnavailableException("this node is stopping", e));
         }
         return future;
     }

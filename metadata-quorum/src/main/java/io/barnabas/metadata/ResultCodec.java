@@ -42,7 +42,8 @@ final class ResultCodec {
         }
         return new CommandResult.Accepted(
                 result.reply()
-                        .orElseThrow(() -> new InvalidProtocolBufferException("the quorum's answer says nothing")),
+                        .orElseThrow(() ->
+                                new InvalidProtocolBufferException("the response of the metadata quorum is empty")),
                 result.index());
     }
 

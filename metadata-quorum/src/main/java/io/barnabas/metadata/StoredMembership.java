@@ -70,7 +70,7 @@ final class StoredMembership {
                 && (config.isOnlyVoter()
                         || !MetadataSnapshots.all(group.resolve("sm")).isEmpty())) {
             throw new DamagedMetadataException(
-                    configuration, "it is missing, and with it the voters", config.storage(), null);
+                    configuration, "the file is missing, so the voters are unknown", config.storage(), null);
         }
     }
 

@@ -54,9 +54,8 @@ public final class StoredMetadata {
     public static StoredMetadata read(Path storage, RaftProperties raft) throws IOException {
         Path incomplete = storage.resolve(StoredMembership.INCOMPLETE);
         if (Files.exists(incomplete)) {
-            throw new IOException(
-                    "this node has fetched only a beginning of the metadata log. Use another survivor; only"
-                            + " if there is none, delete " + incomplete);
+            throw new IOException("this node has fetched only part of the metadata log. Use another surviving node;"
+                    + " only if there is none, delete " + incomplete);
         }
         RaftFiles files = new RaftFiles(storage);
         SizeInBytes maxEntry = RaftServerConfigKeys.Log.Appender.bufferByteLimit(raft);

@@ -48,7 +48,7 @@ final class VoterChanges {
         RaftPeerId id = RaftPeers.peerId(nodeId);
         Optional<NodeInfo> node = image.get().node(nodeId);
         if (configured().hasVoter(id)) {
-            return refuse(Refusal.DUPLICATE_VOTER, "node " + nodeId + " votes in the metadata quorum already");
+            return refuse(Refusal.DUPLICATE_VOTER, "node " + nodeId + " is already a voter of the metadata quorum");
         }
         if (node.isEmpty()) {
             return refuse(Refusal.UNKNOWN_NODE, "node " + nodeId + " is not registered; start it first");
@@ -68,7 +68,7 @@ final class VoterChanges {
         RaftPeerId id = RaftPeers.peerId(nodeId);
         Members members = configured();
         if (!members.hasVoter(id)) {
-            return refuse(Refusal.VOTER_NOT_FOUND, "node " + nodeId + " does not vote in the metadata quorum");
+            return refuse(Refusal.VOTER_NOT_FOUND, "node " + nodeId + " is not a voter of the metadata quorum");
         }
         List<Integer> left = members.voters().stream()
                 .map(peer -> RaftPeers.nodeId(peer.getId()))
@@ -79,7 +79,7 @@ final class VoterChanges {
             return refuse(
                     Refusal.INVALID_REQUEST,
                     "without node " + nodeId + " the voters would be " + left + ", of which only " + live
-                            + " are live: no majority. Start or add voters first");
+                            + " are live, which is not a majority. Start or add voters first");
         }
         return settle(
                 id,
@@ -94,7 +94,7 @@ final class VoterChanges {
     CommandResult transfer(int nodeId, Duration within) throws MetadataUnavailableException {
         RaftPeerId id = RaftPeers.peerId(nodeId);
         if (!configured().hasVoter(id)) {
-            return refuse(Refusal.VOTER_NOT_FOUND, "node " + nodeId + " does not vote in the metadata quorum");
+            return refuse(Refusal.VOTER_NOT_FOUND, "node " + nodeId + " is not a voter of the metadata quorum");
         }
         long deadline = System.nanoTime() + within.toNanos();
         while (true) {
@@ -105,7 +105,9 @@ final class VoterChanges {
             if (leader != null) {
                 transfer(leader, id, deadline);
             }
-            pauseBefore(deadline, "node " + nodeId + " did not become the leader; does it run and keep up?");
+            pauseBefore(
+                    deadline,
+                    "node " + nodeId + " did not become the leader; check that it is running and has caught up");
         }
     }
 
@@ -166,8 +168,8 @@ final class VoterChanges {
         if (wanted.equals(present)) {
             return true;
         }
-        LOG.info("members of the metadata quorum: {} to {}", present, wanted);
-        return ask("a change of members", () -> requests.setConfiguration(leader, present.changeTo(wanted), deadline));
+        LOG.info("changing the members of the metadata quorum from {} to {}", present, wanted);
+        return ask("a membership change", () -> requests.setConfiguration(leader, present.changeTo(wanted), deadline));
     }
 
     private void replace(RaftPeerId leader, Members present, long deadline) {
@@ -179,8 +181,8 @@ final class VoterChanges {
     }
 
     private void transfer(RaftPeerId leader, RaftPeerId successor, long deadline) {
-        LOG.info("leadership of the metadata quorum: from {} to {}", leader, successor);
-        ask("a transfer of leadership", () -> requests.transferLeadership(leader, successor, TRANSFER_MS, deadline));
+        LOG.info("transferring leadership of the metadata quorum from {} to {}", leader, successor);
+        ask("a leadership transfer", () -> requests.transferLeadership(leader, successor, TRANSFER_MS, deadline));
     }
 
     @FunctionalInterface
@@ -195,9 +197,9 @@ final class VoterChanges {
             if (reply.isSuccess()) {
                 return true;
             }
-            LOG.info("{} was not taken yet: {}", what, String.valueOf(reply.getException()));
+            LOG.info("{} was not accepted yet: {}", what, String.valueOf(reply.getException()));
         } catch (IOException | TimeoutException e) {
-            LOG.info("{} got no answer: {}", what, e.toString());
+            LOG.info("{} got no response: {}", what, e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -233,7 +235,7 @@ final class VoterChanges {
             Thread.sleep(PAUSE_MS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new MetadataUnavailableException("this node stops", e);
+            throw new MetadataUnavailableException("this node is stopping", e);
         }
     }
 }

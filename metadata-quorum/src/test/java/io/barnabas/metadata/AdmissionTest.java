@@ -10,7 +10,7 @@ class AdmissionTest {
     @Test
     void aNodeThatWaitsForAnotherChangeOfMembersSaysSoInPlainWords() {
         assertThat(Admission.reason(new ReconfigurationInProgressException("conf: {index: 7}")))
-                .contains("waits its turn")
+                .contains("another change is in progress")
                 .doesNotContain("ratis", "conf");
     }
 }

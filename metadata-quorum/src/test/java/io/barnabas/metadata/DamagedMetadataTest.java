@@ -117,7 +117,7 @@ class DamagedMetadataTest {
         assertThatThrownBy(() -> quorum.start(1))
                 .isInstanceOf(DamagedMetadataException.class)
                 .hasMessageStartingWith(damaged + " is damaged: ")
-                .hasMessageContaining("move " + quorum.storage(1) + " away and start this node again");
+                .hasMessageContaining("move " + quorum.storage(1) + " elsewhere and restart this node");
     }
 
     private Path newest(String name) throws IOException {

@@ -289,9 +289,9 @@ class VotersTest {
             begin(quorum, 4);
             RatisMetadataQuorum node = quorum.node(1);
             assertRefused(node.addVoter(9), Refusal.UNKNOWN_NODE, "node 9 is not registered");
-            assertRefused(node.addVoter(2), Refusal.DUPLICATE_VOTER, "node 2 votes");
-            assertRefused(node.removeVoter(4), Refusal.VOTER_NOT_FOUND, "node 4 does not vote");
-            assertRefused(node.transferLeadership(4), Refusal.VOTER_NOT_FOUND, "node 4 does not vote");
+            assertRefused(node.addVoter(2), Refusal.DUPLICATE_VOTER, "node 2 is already a voter");
+            assertRefused(node.removeVoter(4), Refusal.VOTER_NOT_FOUND, "node 4 is not a voter");
+            assertRefused(node.transferLeadership(4), Refusal.VOTER_NOT_FOUND, "node 4 is not a voter");
 
             stopAndFence(quorum, 4);
             assertRefused(node.addVoter(4), Refusal.INVALID_REQUEST, "not live");

@@ -99,14 +99,14 @@ class FullDiskIT {
             transactional.send(record(PAID, 0, Integer.BYTES)).get();
 
             Set<Integer> clicks = ConcurrentHashMap.newKeySet();
-            assertThat(floodUntilRefused(clicks)).hasMessageContaining("is full. Its largest topics: clicks (");
+            assertThat(floodUntilRefused(clicks)).hasMessageContaining("is full. Largest topics: clicks (");
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThatThrownBy(() -> cluster.command(TIMEOUT, "status"))
                             .hasMessageContainingAll(
                                     "is full",
-                                    "Its largest topics: clicks (",
-                                    "Producers are refused by clicks:0, payments:0",
-                                    "Writes resume by themselves"));
+                                    "Largest topics: clicks (",
+                                    "Writes to clicks:0, payments:0",
+                                    "Writes resume automatically"));
             List<Future<RecordMetadata>> waiting = IntStream.range(1, PAYMENTS)
                     .mapToObj(number -> idempotent.send(record(PAID, number, Integer.BYTES)))
                     .toList();

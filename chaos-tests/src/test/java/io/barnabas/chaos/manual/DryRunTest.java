@@ -85,7 +85,7 @@ class DryRunTest {
         new Records(machines, "spread", 1).write(0, COUNT, 0);
         bothRefused("barnabas partition move spread --to 1,9", "node 9 is not registered");
         bothRefused("barnabas partition move spread:0 --to 1,9", "node 9 is not registered");
-        bothRefused("barnabas partition move spread:0 --to 1,1", "name a node twice");
+        bothRefused("barnabas partition move spread:0 --to 1,1", "a node twice");
         bothRefused("barnabas partition move spread --cancel", "not being changed");
         bothRefused("barnabas partition move-dir spread --node 1 --to /nowhere", "no log directory /nowhere");
 
@@ -155,7 +155,9 @@ class DryRunTest {
         bothRefused("barnabas node decommission 9", "there is no node 9");
 
         Records pair = Records.create(machines, "pair", COUNT, 1, 2);
-        bothRefused("barnabas node decommission 2", "pair:0 cannot leave node 2: every other node has a replica");
+        bothRefused(
+                "barnabas node decommission 2",
+                "pair:0 cannot be moved off node 2: every other node already has a replica");
         assertThat(operator.run("barnabas config describe node:2").text())
                 .doesNotContainPattern("node.(drained|decommissioned) +true");
         operator.run("barnabas topic alter pair --replication-factor 1");

@@ -85,7 +85,7 @@ class QuorumRecoveryTest {
         assertThat(recovered.text())
                 .contains("is not finished, and is made again")
                 .contains("wide:0 continues with the replica on node 2, which ends at offset 10")
-                .contains("damaged:0 continues with the replica on node 2", "what cannot be read is lost")
+                .contains("damaged:0 continues with the replica on node 2", "its unreadable records are lost")
                 .contains("group readers had read wide:0 up to offset 1000");
         assertThat(operator.refused(RECOVER).text()).contains("needs no recovery");
         operator.run(steps.commands("Start the node"));
@@ -105,8 +105,8 @@ class QuorumRecoveryTest {
         });
 
         NodeConfig old = NodeConfig.read(machines.settings(3));
-        assertThatThrownBy(() -> Node.start(old)).hasMessageContaining("node 3 was shut out of its cluster");
-        assertThat(operator.type(4, RECOVER + " --yes").text()).contains("node 4 was shut out of its cluster");
+        assertThatThrownBy(() -> Node.start(old)).hasMessageContaining("node 3 was excluded from its cluster");
+        assertThat(operator.type(4, RECOVER + " --yes").text()).contains("node 4 was excluded from its cluster");
 
         FileTree.delete(machines.data(3));
         operator.on(3, steps.commands("Add nodes"));

@@ -236,7 +236,7 @@ class DelayedDeliveryTest {
 
         await().atMost(TIMEOUT)
                 .untilAsserted(() ->
-                        assertThat(run("", "status").out()).contains("Topic shrunk has refused 1 scheduled record"));
+                        assertThat(run("", "status").out()).contains("Topic shrunk has rejected 1 scheduled record"));
         assertThat(CLUSTER.read(new TopicPartition("shrunk", 0)))
                 .map(record -> record.substring(record.indexOf('=') + 1))
                 .endsWith("first", "last");

@@ -164,7 +164,7 @@ class FollowTest {
             Run finished = follow("--topic", "^ledger", "--finish");
 
             assertThat(finished.exit()).as(finished.toString()).isZero();
-            assertThat(finished.out()).contains("26 records compared and equal", "allows no trimming");
+            assertThat(finished.out()).contains("26 records compared and equal", "does not allow deleting records");
             ConfigResource copy = Copies.resource(ledger.topic());
             assertThat(here.describeConfigs(List.of(copy))
                             .all()
@@ -219,7 +219,8 @@ class FollowTest {
             assertThat(refused.out())
                     .containsPattern("difference: topic events-replaced: .* created it again")
                     .containsPattern("difference: topic events-deleted: .* has deleted the topic")
-                    .containsPattern("difference: partition events-without-id:0: .* offset 0 is not the one")
+                    .containsPattern(
+                            "difference: partition events-without-id:0: .* offset 0 differs from the copied record")
                     .containsPattern("difference: partition events-shorter:0: .* ends at offset 1 there and at 2");
             assertThat(refused.err()).contains("clients cannot write here yet");
             JsonNode result = new ObjectMapper()

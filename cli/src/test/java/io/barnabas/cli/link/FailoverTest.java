@@ -101,11 +101,11 @@ class FailoverTest {
             assertThatThrownBy(() -> SOURCE.write(partition, 10, 11)).hasMessageContaining("link failover --drain");
             STANDBY.succeed("link pause drained");
             assertThat(interrupted.get().exit()).isOne();
-            assertThat(interrupted.get().err()).contains("the link is paused", "takes writes as before");
+            assertThat(interrupted.get().err()).contains("the link is paused", "accepts writes as before");
             SOURCE.write(partition, 10, 11);
             STANDBY.succeed("link resume drained");
             assertThat(STANDBY.fail("link failover drained --drain --timeout 300ms"))
-                    .contains("--timeout has passed");
+                    .contains("--timeout expired");
             assertThat(follows("drained")).isEmpty();
 
             checkThatADrainWaitsForMembers(partition);
@@ -140,8 +140,9 @@ class FailoverTest {
                         .get())
                 .containsEntry(partition, new OffsetAndMetadata(7));
         STANDBY.write(partition, 11, 12);
-        assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("move to cluster");
-        assertThat(STANDBY.succeed("link failover drained --drain")).contains("Nothing is lost", "failed over before");
+        assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("move it to cluster");
+        assertThat(STANDBY.succeed("link failover drained --drain"))
+                .contains("Nothing is lost", "failed over before");
     }
 
     @Test

@@ -82,7 +82,7 @@ class ReverseTest {
         reverseWithAllKindsOfTails();
 
         PARIS.succeed("link failover dr --yes");
-        assertThat(LYON.fail("link reverse dr")).contains("is the primary now");
+        assertThat(LYON.fail("link reverse dr")).contains("is now the primary");
         LYON.write(ORDERS, 200, 202);
         PARIS.write(ORDERS, 300, 301);
         interrupt(PARIS, "", LYON);
@@ -111,7 +111,7 @@ class ReverseTest {
                 .get();
         assertThat(LYON.succeed("link reverse dr --dry-run"))
                 .contains("so they cannot be saved: both.")
-                .doesNotContain("They are not saved");
+                .doesNotContain("These records are not saved");
 
         LYON.admin()
                 .deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(1)))
@@ -192,8 +192,8 @@ class ReverseTest {
                     .contains(
                             "orders: truncates 5 records, after saving 5 of them to lost.orders",
                             "emptied and copied again in full: _schemas, prices",
-                            "decode saved records with those in lost._schemas",
-                            "left as they are",
+                            "decode the saved records with the schemas in lost._schemas",
+                            "left unchanged",
                             "unmirrored");
             assertThat(PARIS.succeed("topic list")).doesNotContain("lost.");
             assertThat(LYON.succeed("link reverse dr --overwrite both"))

@@ -88,18 +88,18 @@ class SourceConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ssl.truststore.location           | ca.pem      | cannot have the client setting ssl.truststore.location
-            config.providers                  | file        | cannot have the client setting config.providers
-            sasl.login.callback.handler.class | a.Handler   | load no classes
-            metric.reporters                  | a.Reporter  | load no classes
+            ssl.truststore.location           | ca.pem      | cannot use the client setting ssl.truststore.location
+            config.providers                  | file        | cannot use the client setting config.providers
+            sasl.login.callback.handler.class | a.Handler   | load classes
+            metric.reporters                  | a.Reporter  | load classes
             security.protocol                 | TLS         | must be one of
             security.protocol                 | SSL         | needs security.protocol=SASL_SSL
             sasl.mechanism                    | OAUTHBEARER | must be one of PLAIN
-            sasl.jaas.config                  | ''          | must be like
-            sasl.jaas.config                  | hunter2     | must be like
-            sasl.jaas.config | a.Module required username="a" password="hunter2"; | must be like
-            sasl.jaas.config | org.apache.kafka.common.security.plain.PlainLoginModule required hunter2; | must be like
-            sasl.jaas.config | org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b"; a.Module required; | must be like
+            sasl.jaas.config                  | ''          | must have the form
+            sasl.jaas.config                  | hunter2     | must have the form
+            sasl.jaas.config | a.Module required username="a" password="hunter2"; | must have the form
+            sasl.jaas.config | org.apache.kafka.common.security.plain.PlainLoginModule required hunter2; | must have the form
+            sasl.jaas.config | org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b"; a.Module required; | must have the form
             """)
     void nodesAcceptOnlyKnownKeysAndLoginModules(String key, String value, String message) throws IOException {
         Map<String, String> settings = read(LOGIN);

@@ -60,10 +60,10 @@ class StandbyTest {
         assertThat(STANDBY.fail("link create checked --from " + STANDBY.bootstrap()))
                 .contains("is this cluster itself");
         assertThat(STANDBY.fail(create + login(SOURCE.authority(), "checker", "wrong-Secret")))
-                .contains("refuses the login", "password")
+                .contains("rejects the credentials", "password")
                 .doesNotContain("wrong-Secret");
         assertThat(STANDBY.fail(create + login(STANDBY.authority(), "checker", "first-Secret")))
-                .contains("cannot agree on TLS", "trust store");
+                .contains("cannot complete a TLS", "trust store");
         SOURCE.succeed("acl add checker describe topic:checked-*");
         assertThat(STANDBY.fail(create + login + " --topic checked-a")).contains("may not read checked-a");
         SOURCE.succeed("acl add checker all topic:checked-*");
@@ -215,7 +215,7 @@ class StandbyTest {
         await().atMost(Duration.ofMinutes(2))
                 .untilAsserted(() -> assertThat(
                                 STANDBY.run("link status fetched --output json").out())
-                        .contains("offsets 10 to 24 of fetched-expiring:0", "created them again")
+                        .contains("offsets 10 to 24 of fetched-expiring:0", "deleted and recreated these topics")
                         .doesNotContain("created it again"));
         assertThat(STANDBY.read(replaced)).containsExactly("0=0", "1=1");
         STANDBY.succeed("link clear-gaps fetched");

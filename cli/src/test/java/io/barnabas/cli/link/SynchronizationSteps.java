@@ -168,7 +168,7 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
                     .contains(
                             "other topics of the same names: sync-own",
                             "keep the records: sync-gone",
-                            "get no new ones: sync-again");
+                            "receive no new records: sync-again");
         });
         assertThat(standby.read(AGAIN)).hasSize(5);
         assertThat(offsets(standby, "sync-local")).isEqualTo(Map.of(ORDERS, 1L));
@@ -215,7 +215,7 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
         eventually(() -> {
             assertThat(source.run("acl list --user sync-anna").out()).doesNotContain("sync-orders");
             assertThat(source.succeed("quota list")).isEqualTo(standby.succeed("quota list"));
-            assertThat(source.run("link status sync-back").out()).contains("schemas of its own");
+            assertThat(source.run("link status sync-back").out()).contains("its own schemas");
         });
     }
 

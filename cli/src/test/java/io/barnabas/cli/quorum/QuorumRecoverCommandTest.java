@@ -107,7 +107,7 @@ class QuorumRecoverCommandTest {
         killMajorityUnderLoad();
         await().atMost(TIMEOUT)
                 .pollInSameThread()
-                .until(() -> recover("--yes").err().contains("node 1 runs. Stop it"));
+                .until(() -> recover("--yes").err().contains("node 1 is running. Stop it"));
         cluster.node(1).kill();
         List<String> survived = onDisk(1);
         assertThat(survived).isNotEmpty();
@@ -157,7 +157,7 @@ class QuorumRecoverCommandTest {
         try (ServerSocket _ = new ServerSocket(port, 50, InetAddress.getByName(LocalCluster.HOST))) {
             Run refused = recover("--yes");
             assertThat(refused.exit()).as("%s", refused).isOne();
-            assertThat(refused.err()).contains("may still run", "does not answer the hello", "add --lost 3");
+            assertThat(refused.err()).contains("may still be running", "does not answer the hello", "add --lost 3");
         }
         try (ServerSocket proxy = new ServerSocket(port, 50, InetAddress.getByName(LocalCluster.HOST))) {
             Thread.ofVirtual().start(() -> closeConnections(proxy));
@@ -199,7 +199,7 @@ class QuorumRecoverCommandTest {
         await().atMost(TIMEOUT).until(() -> old.stream().noneMatch(NodeProcess::isRunning));
         lap("the survivor starts, and the old nodes have stopped");
         for (NodeProcess node : old) {
-            assertThat(Files.readString(node.log())).contains("node " + node.id() + " was shut out of its cluster");
+            assertThat(Files.readString(node.log())).contains("node " + node.id() + " was excluded from its cluster");
         }
         assertThat(Stream.concat(onDisk(2).stream(), onDisk(3).stream())).contains("written to the old nodes");
 
@@ -210,7 +210,7 @@ class QuorumRecoverCommandTest {
                 .untilAsserted(() -> assertThat(
                                 Run.of("status", "--bootstrap-server", address(1), "--client-config", login)
                                         .out())
-                        .contains("Node 2 came back with data from before", "Node 3 came back with data from before"));
+                        .contains("Node 2 started with data from before", "Node 3 started with data from before"));
     }
 
     private void addOneNodeUnderItsOldIdAndOneUnderANewOne() throws Exception {

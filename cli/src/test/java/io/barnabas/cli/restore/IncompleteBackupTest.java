@@ -290,7 +290,7 @@ class IncompleteBackupTest {
         remove(manifests.get(1).getParent());
         Run unknown = dryRun("--topic", "in");
         assertThat(unknown.exit()).isOne();
-        assertThat(unknown.out()).containsPattern("in +1 .*any from offset 0 on: the manifest is lost");
+        assertThat(unknown.out()).containsPattern("in +1 .*any records from offset 0 onward: the manifest is lost");
 
         remove(manifests.get(0).getParent());
         Run whole = dryRun();

@@ -186,7 +186,7 @@ class TopicRestoreTest {
 
         Files.write(manifest, beforeTheEnd);
         assertThat(cluster.restore(store, "--topic", "cut", "--dry-run").out())
-                .contains("any from offset 1 on: the topic ended without a last upload");
+                .contains("any records from offset 1 onward: the topic ended without a final upload");
     }
 
     @Test
@@ -205,7 +205,7 @@ class TopicRestoreTest {
         assertThat(stopped.exit()).isOne();
         assertThat(stopped.err()).contains("the same command goes on", "--config max.message.bytes=");
         assertThat(cluster.read(large)).isEqualTo(records.subList(0, 2));
-        assertThat(cluster.status().out()).contains("is not finished, such as large");
+        assertThat(cluster.status().out()).contains("is not finished (for example, large)");
         assertThat(cluster.restore(store, "--topic", "large", "--until", "now").err())
                 .contains("is the unfinished copy");
 
@@ -293,7 +293,7 @@ class TopicRestoreTest {
                 .untilAsserted(() -> assertThat(cluster.restore(store, "--topic", partition.topic(), "--dry-run")
                                 .out())
                         .containsPattern(partition.topic() + " +0 +0 +" + end + " ")
-                        .doesNotContain("any from"));
+                        .doesNotContain("any records from"));
     }
 
     private static List<Path> objects(String topic, String ending) {

@@ -202,7 +202,7 @@ class RemoteStorageCommandsTest {
         move("store", "gone");
         String moving =
                 "config set nodes storage.url=" + directory.resolve("next").toUri();
-        assertThat(run(moving).err()).contains("if it is gone for good");
+        assertThat(run(moving).err()).contains("if the old location is permanently lost");
 
         succeed("config set topic:orders remote.storage.enable=false remote.log.delete.on.disable=true");
         succeed(moving);

@@ -147,13 +147,13 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         CompletableFuture<R> answer = new CompletableFuture<>();
         if (queued.incrementAndGet() > MAX_REQUESTS_QUEUED) {
             queued.decrementAndGet();
-            answer.complete(refusal.apply(
-                    GroupError.COORDINATOR_LOAD_IN_PROGRESS, "the coordinator has too much to do; try again"));
+            answer.complete(
+                    refusal.apply(GroupError.COORDINATOR_LOAD_IN_PROGRESS, "the coordinator is overloaded; try again"));
             return answer;
         }
         answer.whenComplete((response, error) -> queued.decrementAndGet());
         if (!execute(() -> ask(key, asking, refusal, answer))) {
-            answer.complete(refusal.apply(GroupError.COORDINATOR_NOT_AVAILABLE, "the node stops"));
+            answer.complete(refusal.apply(GroupError.COORDINATOR_NOT_AVAILABLE, "the node is stopping"));
         }
         return answer;
     }
@@ -167,12 +167,13 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         int number = GroupShards.of(key);
         Shard shard = shards.get(number);
         if (renewing.containsKey(number)) {
-            answer.complete(
-                    refusal.apply(GroupError.COORDINATOR_NOT_AVAILABLE, "the group's coordinator gets a new epoch"));
+            answer.complete(refusal.apply(
+                    GroupError.COORDINATOR_NOT_AVAILABLE, "the group's coordinator is moving to a new epoch"));
         } else if (shard == null) {
             answer.complete(refusal.apply(GroupError.NOT_COORDINATOR, "another node coordinates the group"));
         } else if (!config.trusted().getAsBoolean()) {
-            answer.complete(refusal.apply(GroupError.NOT_COORDINATOR, "the metadata quorum does not answer this node"));
+            answer.complete(
+                    refusal.apply(GroupError.NOT_COORDINATOR, "the metadata quorum does not respond to this node"));
         } else {
             inShard(shard, () -> {
                 long ticket = asking.ask(shard, answer);
@@ -195,7 +196,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         try {
             step.run();
         } catch (RuntimeException e) {
-            LOG.error("shard {} of the groups failed and is read again", shard.number(), e);
+            LOG.error("group shard {} failed; reloading it", shard.number(), e);
             renew(Set.of(shard));
         }
     }
@@ -289,7 +290,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
                 records.scanTransactions(shard.number(), transactions::replay);
                 execute(() -> loaded(shard, groups, transactions));
             } catch (RuntimeException e) {
-                LOG.error("the groups of shard {} cannot be read; next try in {} ms", shard.number(), RETRY_MS, e);
+                LOG.error("the groups of shard {} cannot be read; retrying in {} ms", shard.number(), RETRY_MS, e);
                 execute(() -> renew(Set.of(shard)));
             }
         });
@@ -345,7 +346,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             renew(refused);
         } else {
             LOG.warn(
-                    "records of groups were not committed, their shards are read again: {}",
+                    "group records were not committed; reloading their shards: {}",
                     String.valueOf(error == null ? result : error));
             renew(sent.keySet());
         }
@@ -357,7 +358,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         boolean any = false;
         for (Shard shard : dropped) {
             if (shards.remove(shard.number(), shard)) {
-                shard.lost(GroupError.COORDINATOR_NOT_AVAILABLE, "the group's coordinator gets a new epoch");
+                shard.lost(GroupError.COORDINATOR_NOT_AVAILABLE, "the group's coordinator is moving to a new epoch");
                 renewing.put(shard.number(), shard.epoch());
                 any = true;
             }
@@ -409,7 +410,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             try {
                 task.run();
             } catch (RuntimeException e) {
-                LOG.error("the group coordinator failed at a task", e);
+                LOG.error("a task of the group coordinator failed", e);
             }
         };
     }
@@ -418,7 +419,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     public void close() {
         subscription.close();
         execute(() -> {
-            shards.values().forEach(shard -> shard.lost(GroupError.COORDINATOR_NOT_AVAILABLE, "the node stops"));
+            shards.values().forEach(shard -> shard.lost(GroupError.COORDINATOR_NOT_AVAILABLE, "the node is stopping"));
             shards.clear();
             renewing.clear();
         });

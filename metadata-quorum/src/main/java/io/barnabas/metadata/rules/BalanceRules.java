@@ -34,8 +34,8 @@ final class BalanceRules {
         if (!image.has(FeatureLevels.Feature.BALANCING)) {
             return new Outcome.Refused(
                     Refusal.INVALID_REQUEST,
-                    "the cluster is at feature level " + image.featureLevel() + ", and has no balancer yet; run"
-                            + " 'barnabas upgrade finish' when all nodes run this release");
+                    "the cluster is at feature level " + image.featureLevel()
+                            + ", which has no balancer; run 'barnabas upgrade finish' when all nodes run this release");
         }
         return switch (command) {
             case MetadataCommand.SetReplicationFactors set -> setReplicationFactors(image, set.factors());

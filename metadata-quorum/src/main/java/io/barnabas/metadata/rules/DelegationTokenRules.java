@@ -26,8 +26,8 @@ final class DelegationTokenRules {
             if (isFull(security, token.requester())) {
                 return new Outcome.Refused(
                         Refusal.POLICY_VIOLATION,
-                        "a cluster holds at most " + MAX_TOKENS + " delegation tokens, and " + MAX_TOKENS_OF_REQUESTER
-                                + " of one requester; expire those that are not needed");
+                        "a cluster can have at most " + MAX_TOKENS + " delegation tokens, and at most "
+                                + MAX_TOKENS_OF_REQUESTER + " per requester; expire the tokens that are not needed");
             }
         }
         return done(image, security.withToken(token));

@@ -40,7 +40,7 @@ public final class LinkRules {
                         .filter(link -> link.epoch() == change.link().epoch())
                         .map(link -> change(image, link, change, index))
                         .orElseGet(() -> new Outcome.Refused(
-                                Refusal.STALE_LINK_EPOCH, "the link was changed or deleted meanwhile; try again"));
+                                Refusal.STALE_LINK_EPOCH, "the link was changed or deleted concurrently; try again"));
         };
     }
 
@@ -79,8 +79,9 @@ public final class LinkRules {
     /** Returns the reason why no link of that name can be created in that state, whatever its source. */
     public static Optional<String> creationError(MetadataImage image, String name, Link.State state) {
         if (!NAME.matcher(name).matches()) {
-            return Optional.of("'" + name + "' is not a valid name for a link; expected up to 64 letters, digits, '.',"
-                    + " '_' and '-', beginning with a letter or a digit");
+            return Optional.of("'" + name
+                    + "' is not a valid link name; expected at most 64 letters, digits, '.', '_' and '-', starting"
+                    + " with a letter or a digit");
         }
         Optional<Link> present = image.links().named(name);
         if (present.isEmpty()) {
@@ -90,7 +91,7 @@ public final class LinkRules {
         }
         return state == Link.State.REVERSING && !present.get().ownsTopics()
                 ? Optional.empty()
-                : Optional.of("link '" + name + "' exists already and is " + words(present.get())
+                : Optional.of("link '" + name + "' already exists and is " + words(present.get())
                         + "; choose another name, or run 'barnabas link "
                         + (present.get().ownsTopics() ? "update " : "delete ") + name + "'");
     }
@@ -125,8 +126,8 @@ public final class LinkRules {
 
     private static Optional<String> definitionError(MetadataImage image, Link.Definition definition) {
         if (definition.source().clusterId().equals(image.clusterId())) {
-            return Optional.of("the source, " + definition.source() + ", is this cluster itself; give the address of"
-                    + " the other cluster");
+            return Optional.of("the source, " + definition.source()
+                    + ", is this cluster itself; specify the address of the other cluster");
         }
         if (definition.source().clusterId().isEmpty()
                 || definition.source().addresses().isEmpty()) {
@@ -162,7 +163,7 @@ public final class LinkRules {
 
     private static Outcome checkpoint(MetadataImage image, Link link, LinkCheckpoint checkpoint) {
         if (checkpoint.behind().size() > LinkCheckpoint.MOST_TOPICS_BEHIND) {
-            return invalid("a checkpoint names at most " + LinkCheckpoint.MOST_TOPICS_BEHIND + " topics");
+            return invalid("a checkpoint can list at most " + LinkCheckpoint.MOST_TOPICS_BEHIND + " topics");
         }
         boolean isOlder = checkpoint.index() < link.checkpoint().index();
         return done(isOlder ? image : image.withLink(link.withCheckpoint(checkpoint)));

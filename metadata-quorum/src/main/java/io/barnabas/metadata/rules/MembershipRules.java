@@ -122,9 +122,11 @@ final class MembershipRules {
             return new Outcome.Refused(
                     Refusal.ELIGIBLE_LEADERS_NOT_AVAILABLE,
                     others.isEmpty()
-                            ? "there is no other replica to copy from; 'barnabas partition recover' goes on with what is left"
+                            ? "there is no other replica to copy from; 'barnabas partition recover'"
+                                    + " recovers from the remaining records"
                             : "only " + answering + " of the other replicas, on nodes " + others
-                                    + ", are live, too few to go on without this one; start their nodes first");
+                                    + ", are live, which is too few to continue without this replica; start their"
+                                    + " nodes first");
         }
         return new Outcome.Changed(
                 image.withPartition(

@@ -119,14 +119,14 @@ public final class MetadataRules {
         if (!register.clusterId().equals(image.clusterId())) {
             return refuse(
                     Refusal.INCONSISTENT_CLUSTER_ID,
-                    "node " + register.nodeId() + " belongs to cluster " + register.clusterId() + ", the quorum to "
-                            + image.clusterId());
+                    "node " + register.nodeId() + " belongs to cluster " + register.clusterId()
+                            + ", but the quorum belongs to cluster " + image.clusterId());
         }
         if (register.newestLevel() < image.featureLevel()) {
             return refuse(
                     Refusal.INVALID_REQUEST,
-                    "node " + register.nodeId() + " runs a release that can take part up to feature level "
-                            + register.newestLevel() + ", and the cluster is at " + image.featureLevel());
+                    "node " + register.nodeId() + " runs a release that supports feature levels up to "
+                            + register.newestLevel() + ", but the cluster is at level " + image.featureLevel());
         }
         Optional<NodeInfo> known = image.node(register.nodeId());
         if (known.isPresent() && known.get().incarnation().equals(register.incarnation())) {
@@ -203,7 +203,9 @@ public final class MetadataRules {
 
     private static Outcome prepareOffsetsTopic(MetadataImage image, MetadataCommand.PrepareOffsetsTopic prepare) {
         if (!image.has(FeatureLevels.Feature.OFFSETS_TOPIC)) {
-            return refuse(Refusal.INVALID_REQUEST, "the cluster's feature level has no topic " + OffsetsTopic.NAME);
+            return refuse(
+                    Refusal.INVALID_REQUEST,
+                    "the cluster's feature level does not support the topic " + OffsetsTopic.NAME);
         }
         if (prepare.partitions() < 1) {
             return refuse(Refusal.INVALID_PARTITIONS, "a topic needs at least one partition");
@@ -221,7 +223,7 @@ public final class MetadataRules {
         }
         if (image.topic(create.name()).isPresent()
                 || image.topic(create.topicId()).isPresent()) {
-            return refuse(Refusal.TOPIC_ALREADY_EXISTS, "topic '" + create.name() + "' exists already");
+            return refuse(Refusal.TOPIC_ALREADY_EXISTS, "topic '" + create.name() + "' already exists");
         }
         Optional<String> twin = image.twin(create.name());
         if (twin.isPresent()) {
@@ -271,13 +273,13 @@ public final class MetadataRules {
         if (replicationFactor > staying.size()) {
             return new Replicas.Invalid(
                     Refusal.INVALID_REPLICATION_FACTOR,
-                    "replication factor " + replicationFactor + " needs as many nodes, but only " + staying.size()
+                    "replication factor " + replicationFactor + " needs that many nodes, but only " + staying.size()
                             + " are registered" + without);
         }
         if (replicationFactor > live.size()) {
             return new Replicas.Invalid(
                     Refusal.INVALID_REPLICATION_FACTOR,
-                    "replication factor " + replicationFactor + " needs as many live nodes, but only " + live.size()
+                    "replication factor " + replicationFactor + " needs that many live nodes, but only " + live.size()
                             + " of " + staying.size() + " registered nodes are live" + without);
         }
         List<NodeInfo> open = live.stream()
@@ -293,7 +295,8 @@ public final class MetadataRules {
 
     private static Replicas tooMany(int partitions) {
         return new Replicas.Invalid(
-                Refusal.INVALID_PARTITIONS, "a topic has 1 to " + MAX_PARTITIONS + " partitions, not " + partitions);
+                Refusal.INVALID_PARTITIONS,
+                "a topic must have 1 to " + MAX_PARTITIONS + " partitions, not " + partitions);
     }
 
     private static Replicas assigned(MetadataImage image, List<List<Integer>> lists) {
@@ -353,7 +356,8 @@ public final class MetadataRules {
         if (create.total() <= present) {
             return refuse(
                     Refusal.INVALID_PARTITIONS,
-                    "topic '" + topic.name() + "' has " + present + " partitions; it can only grow, not to "
+                    "topic '" + topic.name() + "' has " + present
+                            + " partitions; the number can only be increased, so it cannot be set to "
                             + create.total());
         }
         int more = create.total() - present;
@@ -452,7 +456,7 @@ public final class MetadataRules {
 
     private static Outcome allocateProducerIds(MetadataImage image, MetadataCommand.AllocateProducerIds allocate) {
         if (allocate.count() < 1) {
-            return refuse(Refusal.INVALID_REQUEST, "a block of producer ids has at least one");
+            return refuse(Refusal.INVALID_REQUEST, "a block of producer ids must contain at least one id");
         }
         long first = image.nextProducerId();
         return new Outcome.Changed(

@@ -64,9 +64,10 @@ public final class MirrorTopicRules {
         if (!topic.id().equals(id) || !isCopy) {
             return new Outcome.Refused(
                     Refusal.TOPIC_ALREADY_EXISTS,
-                    "topic '" + topic.name() + "' exists in this cluster, and is not a copy of the source's topic of"
-                            + " that name; delete it if its records are not needed, or leave it out with 'barnabas link"
-                            + " update " + link.name() + " --topic'");
+                    "topic '" + topic.name()
+                            + "' exists in this cluster, and is not a copy of the source topic of that name;"
+                            + " delete it if its records are not needed, or exclude it with 'barnabas link update "
+                            + link.name() + " --topic'");
         }
         return owner.isPresent() ? done(image) : close(image, link, mirror, index);
     }
@@ -165,8 +166,9 @@ public final class MirrorTopicRules {
     private static Outcome ownedByAnother(TopicInfo topic, Link owner) {
         return new Outcome.Refused(
                 Refusal.TOPIC_ALREADY_EXISTS,
-                "topic '" + topic.name() + "' is a mirror topic of link '" + owner.name() + "' already, and two links"
-                        + " cannot write to one topic; leave it out of one of them with 'barnabas link update --topic'");
+                "topic '" + topic.name() + "' is already a mirror topic of link '" + owner.name()
+                        + "', and two links cannot write to one topic; exclude it from one of the links with"
+                        + " 'barnabas link update --topic'");
     }
 
     private static String follows(TopicInfo topic) {

@@ -22,7 +22,8 @@ final class NodeIdRules {
 
     static Outcome reserve(MetadataImage image, MetadataCommand.ReserveNodeId reserve) {
         if (!image.has(FeatureLevels.Feature.NODE_IDS)) {
-            return new Outcome.Refused(Refusal.INVALID_REQUEST, "the cluster's feature level has no node ids");
+            return new Outcome.Refused(
+                    Refusal.INVALID_REQUEST, "the cluster's feature level does not support assigning node ids");
         }
         int highest = Math.max(image.highestRetiredNodeId(), reserve.above());
         if (!image.nodes().isEmpty()) {
@@ -34,7 +35,8 @@ final class NodeIdRules {
         if (highest >= MAX_ID) {
             return new Outcome.Refused(
                     Refusal.INVALID_REQUEST,
-                    "no node id is left above " + highest + "; choose one, and use 'barnabas quorum format --join'");
+                    "no node id is available above " + highest
+                            + "; choose an id, and use 'barnabas quorum format --join'");
         }
         return new Outcome.Changed(image.withHighestRetiredNodeId(highest + 1), new CommandReply.NodeId(highest + 1));
     }

@@ -62,8 +62,8 @@ public record QuorumSurvey(
         return answers.values().stream()
                 .flatMap(answer -> answer instanceof Answer.Holds holds ? holds.leader().stream() : Stream.empty())
                 .findFirst()
-                .map(leader -> "the metadata quorum has a leader, node " + leader + ", so it needs no recovery. If"
-                        + " partitions are offline, 'barnabas status' says what to do");
+                .map(leader -> "the metadata quorum has a leader, node " + leader
+                        + ", so it needs no recovery. If partitions are offline, run 'barnabas status' for advice");
     }
 
     /** Returns why the survivor must not recover the quorum; empty when it may. */
@@ -76,8 +76,8 @@ public record QuorumSurvey(
             return Optional.empty();
         }
         List<Integer> left = holders().stream().filter(voters::contains).toList();
-        return Optional.of("of the voters " + new TreeSet<>(voters) + " a majority has its metadata: " + left
-                + ". The quorum needs no recovery; start this node, and they elect a leader");
+        return Optional.of("a majority of the voters " + new TreeSet<>(voters) + " still have their metadata: " + left
+                + ". The quorum needs no recovery; start this node, and the voters will elect a leader");
     }
 
     private boolean hasMajority(Set<Integer> of) {
@@ -94,8 +94,8 @@ public record QuorumSurvey(
         if (newest == self) {
             return Optional.empty();
         }
-        return Optional.of("node " + newest + " has newer metadata: its log ends with " + end(newest)
-                + ", that of this node with " + end(self) + ". Start this node again, stop node " + newest
+        return Optional.of("node " + newest + " has newer metadata: its log ends at " + end(newest)
+                + ", and this node's log ends at " + end(self) + ". Start this node again, stop node " + newest
                 + ", and run the command there");
     }
 

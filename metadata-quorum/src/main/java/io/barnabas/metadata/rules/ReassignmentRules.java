@@ -53,7 +53,7 @@ final class ReassignmentRules {
         PartitionInfo partition = found.get();
         if (partition.reassignment().isEmpty()) {
             return new Outcome.Refused(
-                    Refusal.NO_REASSIGNMENT_IN_PROGRESS, "the replicas of the partition are not being changed");
+                    Refusal.NO_REASSIGNMENT_IN_PROGRESS, "the partition has no reassignment in progress");
         }
         List<Integer> original = original(partition);
         if (image.has(FeatureLevels.Feature.BALANCING)) {
@@ -61,7 +61,7 @@ final class ReassignmentRules {
         }
         if (original.isEmpty()) {
             return new Outcome.Refused(
-                    Refusal.INVALID_REPLICA_ASSIGNMENT, "the nodes that had the partition have left the cluster");
+                    Refusal.INVALID_REPLICA_ASSIGNMENT, "the nodes that hosted the partition have left the cluster");
         }
         return movedByHand(image, command.topicId(), heading(partition, original, original, index), partition.wanted());
     }
@@ -93,14 +93,14 @@ final class ReassignmentRules {
                                 || members.voters().stream().anyMatch(isWell::test))) {
             return new Outcome.Refused(
                     Refusal.ELIGIBLE_LEADERS_NOT_AVAILABLE,
-                    "node " + command.node() + " is not live or has no replica that is well; the replicas are "
+                    "node " + command.node() + " is not live or has no healthy replica; the replicas are "
                             + partition.replicas());
         }
         if (hasMajority(isWell, members, members.current()) && hasMajority(isWell, members, members.next())) {
             return new Outcome.Refused(
                     Refusal.ELECTION_NOT_NEEDED,
                     "a majority of the replicas " + partition.replicas()
-                            + " is live, or was until lately; the partition comes back by itself");
+                            + " are live, or were until recently; the partition will come back online automatically");
         }
         return changed(image, command.topicId(), partition.recoveredOn(command.node(), hasFailed, index));
     }
@@ -161,7 +161,7 @@ final class ReassignmentRules {
         String shown = replicas.size() > MOST_SHOWN
                 ? replicas.subList(0, MOST_SHOWN) + " and " + (replicas.size() - MOST_SHOWN) + " more"
                 : replicas.toString();
-        return "replicas " + shown + " are empty or name a node twice";
+        return "the replica list " + shown + " is empty or contains a node twice";
     }
 
     private static Optional<Outcome> validationError(
@@ -177,7 +177,8 @@ final class ReassignmentRules {
     }
 
     private static Outcome unknown(UUID topicId, int partition) {
-        return new Outcome.Refused(Refusal.UNKNOWN_TOPIC, "no topic " + topicId + " has a partition " + partition);
+        return new Outcome.Refused(
+                Refusal.UNKNOWN_TOPIC, "topic " + topicId + " does not exist or has no partition " + partition);
     }
 
     private static Outcome changed(MetadataImage image, UUID topicId, PartitionInfo partition) {

@@ -79,8 +79,9 @@ public final class ScheduleTopicRules {
         String topic = "topic '" + after.name() + "'";
         boolean wasSchedule = before.filter(ScheduleTopics::isSchedule).isPresent();
         if (ScheduleTopics.isSchedule(after) && after.partitions().size() != 1) {
-            return Optional.of(topic + " is a schedule topic and has one partition, so that a cancellation finds all"
-                    + " records of its key");
+            return Optional.of(
+                    topic + " is a schedule topic and must have one partition, so that a cancellation finds all records"
+                            + " with its key");
         }
         if (before.map(ScheduleTopicRules::isCopy).orElse(false) || (isCopy(after) && !wasSchedule)) {
             return Optional.empty();
@@ -89,8 +90,8 @@ public final class ScheduleTopicRules {
             boolean wasMarked =
                     before.map(old -> ScheduleTopics.isMarked(old.configs())).orElse(false);
             return ScheduleTopics.isMarked(after.configs()) && !wasMarked
-                    ? Optional.of(MARK + " cannot be set by hand; set " + ENABLE + "=true for a topic, and the cluster"
-                            + " creates its schedule topic")
+                    ? Optional.of(MARK + " cannot be set manually; set " + ENABLE
+                            + "=true for a topic, and the cluster creates its schedule topic")
                     : Optional.empty();
         }
         Map<String, String> old = before.orElseThrow().configs();
@@ -101,7 +102,7 @@ public final class ScheduleTopicRules {
                 .findFirst()
                 .map(key -> topic + " is a schedule topic, so its setting " + key + " cannot be changed"
                         + (INHERITED.contains(key)
-                                ? "; it has that of topic '"
+                                ? "; the value is inherited from topic '"
                                         + ScheduleTopics.targetName(after.name())
                                                 .orElseThrow() + "'"
                                 : ""));

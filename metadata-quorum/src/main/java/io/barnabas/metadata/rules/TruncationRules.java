@@ -50,7 +50,7 @@ public final class TruncationRules {
             Optional<PartitionInfo> partition = topic.partition(wanted.partition());
             if (needsNewId(topic)) {
                 return LinkRules.invalid(
-                        "topic '" + topic.name() + "' is uploaded to the bucket, and cannot be truncated");
+                        "topic '" + topic.name() + "' is uploaded to remote storage, and cannot be truncated");
             }
             if (partition.isEmpty() || wanted.offset() < 0) {
                 return LinkRules.invalid("topic '" + topic.name() + "' has no partition " + wanted.partition()
@@ -70,7 +70,8 @@ public final class TruncationRules {
         }
         UUID newId = command.newTopicId();
         if (image.topic(newId).isPresent()) {
-            return new Outcome.Refused(Refusal.TOPIC_ALREADY_EXISTS, "a topic has the id " + newId + " already");
+            return new Outcome.Refused(
+                    Refusal.TOPIC_ALREADY_EXISTS, "a topic with the id " + newId + " already exists");
         }
         TopicInfo topic = image.topic(command.topicId()).orElseThrow();
         List<Long> generations = topic.partitions().stream()
@@ -78,7 +79,8 @@ public final class TruncationRules {
                 .map(PartitionMembers::generation)
                 .toList();
         if (!generations.equals(command.generations())) {
-            return LinkRules.invalid("the replicas of topic '" + topic.name() + "' have changed meanwhile; try again");
+            return LinkRules.invalid(
+                    "the replicas of topic '" + topic.name() + "' were changed concurrently; try again");
         }
         List<List<Integer>> replicas =
                 topic.partitions().stream().map(PartitionInfo::wanted).toList();

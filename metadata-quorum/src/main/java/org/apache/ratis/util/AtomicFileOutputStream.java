@@ -100,7 +100,7 @@ public final class AtomicFileOutputStream extends FilterOutputStream {
         }
         if (failed) {
             abort();
-            throw new IOException(file + " stays as it was: what was to replace it could not be written");
+            throw new IOException(file + " is unchanged: its replacement could not be written");
         }
         closed = true;
         try {
@@ -124,7 +124,7 @@ public final class AtomicFileOutputStream extends FilterOutputStream {
         try {
             out.close();
         } catch (IOException e) {
-            LOG.debug("what nobody wants could not be written: {}", written, e);
+            LOG.debug("could not write a file that is being discarded: {}", written, e);
         }
         discard();
     }

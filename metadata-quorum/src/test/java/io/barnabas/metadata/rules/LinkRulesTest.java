@@ -36,8 +36,8 @@ class LinkRulesTest {
     @Test
     void aLinkNeedsTheLevelAValidNewNameAndAnotherCluster() {
         assertThat(refusal(create("self", "here"))).contains("is this cluster itself");
-        assertThat(refusal(create("paris", "there"))).contains("exists already and is active");
-        assertThat(refusal(create("a/b", "there"))).contains("not a valid name");
+        assertThat(refusal(create("paris", "there"))).contains("already exists and is active");
+        assertThat(refusal(create("a/b", "there"))).contains("not a valid link name");
         assertThat(refusal(new LinkCommand.UpdateLink(ref("paris"), definition("third"))))
                 .contains("mirrors cluster there, not cluster third");
         image = image.withFeatureLevel(7);
@@ -55,7 +55,7 @@ class LinkRulesTest {
         accept(new LinkCommand.FailOverLink(active, Map.of(), 5));
         assertThat(link("paris").items()).containsExactly("user:anna");
         assertThat(refusal(new LinkCommand.MirrorItems(active, List.of(), List.of(), anna)))
-                .contains("changed or deleted meanwhile");
+                .contains("changed or deleted concurrently");
         assertThat(refusal(new LinkCommand.MirrorItems(ref("paris"), List.of(), List.of(), anna)))
                 .contains("is failed over");
     }
@@ -127,9 +127,9 @@ class LinkRulesTest {
         TopicInfo old = orders();
         long sealed = generation(0);
         UUID id = UUID.randomUUID();
-        assertThat(refusal(truncation("back", sealed, 50))).contains("uploaded to the bucket");
+        assertThat(refusal(truncation("back", sealed, 50))).contains("uploaded to remote storage");
         assertThat(refusal(new LinkCommand.ReplaceMirrorTopic(ref("back"), old.id(), id, List.of(sealed, sealed - 1))))
-                .contains("have changed meanwhile");
+                .contains("were changed concurrently");
 
         LinkCommand replace = new LinkCommand.ReplaceMirrorTopic(ref("back"), old.id(), id, List.of(sealed, sealed));
         accept(replace);
@@ -158,9 +158,11 @@ class LinkRulesTest {
     @Test
     void twoLinksCannotWriteToOneTopic() {
         accept(create("rome", "there"));
-        assertThat(refusal(add("rome", orders().id(), "orders", "t1"))).contains("of link 'paris' already");
-        assertThat(refusal(add("rome", UUID.randomUUID(), "orders", "t1"))).contains("of link 'paris' already");
-        assertThat(refusal(reversing("oslo"))).contains("of link 'paris' already");
+        assertThat(refusal(add("rome", orders().id(), "orders", "t1")))
+                .contains("is already a mirror topic of link 'paris'");
+        assertThat(refusal(add("rome", UUID.randomUUID(), "orders", "t1")))
+                .contains("is already a mirror topic of link 'paris'");
+        assertThat(refusal(reversing("oslo"))).contains("is already a mirror topic of link 'paris'");
     }
 
     @Test
@@ -214,7 +216,7 @@ class LinkRulesTest {
         assertThat(orders().configs()).isEmpty();
         assertThat(link("paris").mirror(orders().id()).orElseThrow().forkOffsets())
                 .containsExactly(70L, MirrorTopic.UNKNOWN_FORK);
-        assertThat(refusal(late)).contains("changed or deleted meanwhile");
+        assertThat(refusal(late)).contains("changed or deleted concurrently");
         assertThat(refusal(add("paris", UUID.randomUUID(), "late", "t2"))).contains("is failed over");
         assertThat(refusal(new LinkCommand.SetLinkPaused(ref("paris"), false, 9)))
                 .contains("cannot be resumed");
@@ -222,7 +224,7 @@ class LinkRulesTest {
 
         accept(new LinkCommand.DeleteLink(ref("paris")));
         accept(create("paris", "there"));
-        assertThat(refusal(late)).contains("changed or deleted meanwhile");
+        assertThat(refusal(late)).contains("changed or deleted concurrently");
     }
 
     @Test

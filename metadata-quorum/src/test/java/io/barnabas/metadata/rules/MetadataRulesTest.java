@@ -119,7 +119,7 @@ class MetadataRulesTest {
                     "c", 1, new UUID(0, 1), List.of(), "h:1", "h:2", Optional.empty(), new UUID(0, 0), Map.of(), 1);
             accept(older);
             accept(new MetadataCommand.RaiseFeatureLevel(2));
-            refuse(Refusal.INVALID_REQUEST, older, "feature level 1", "at 2");
+            refuse(Refusal.INVALID_REQUEST, older, "feature levels up to 1", "at level 2");
         }
 
         @Test

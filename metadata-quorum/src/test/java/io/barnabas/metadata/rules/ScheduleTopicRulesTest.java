@@ -98,8 +98,8 @@ class ScheduleTopicRulesTest {
         assertThat(refusal(create("orders", 1, ON))).contains("ordinary topic 'later.orders'");
         assertThat(refusal(create("bills", 1, ON))).contains("'later_bills'");
         assertThat(refusal(create("x".repeat(244), 1, ON))).contains("at most 249");
-        assertThat(refusal(set("later.orders", Map.of(MARK, "true")))).contains("by hand");
-        assertThat(refusal(create("later.more", 1, Map.of(MARK, "true")))).contains("by hand");
+        assertThat(refusal(set("later.orders", Map.of(MARK, "true")))).contains("manually");
+        assertThat(refusal(create("later.more", 1, Map.of(MARK, "true")))).contains("manually");
 
         apply(create("orders", 1, Map.of()));
         assertThat(refusal(set("orders", ON))).contains("ordinary topic 'later.orders'");
@@ -114,7 +114,8 @@ class ScheduleTopicRulesTest {
         assertThat(refusal(set("later.orders", Map.of("retention.ms", "1")))).contains("retention.ms cannot");
         assertThat(refusal(set("later.orders", Map.of("cleanup.policy", "compact"))))
                 .contains("cleanup.policy cannot");
-        assertThat(refusal(set("later.orders", Map.of(MIN_ISR, "1")))).contains("that of topic 'orders'");
+        assertThat(refusal(set("later.orders", Map.of(MIN_ISR, "1"))))
+                .contains("the value is inherited from topic 'orders'");
         assertThat(refusal(set("later.orders", ON))).contains(ENABLE + " cannot");
         assertThat(refusal(unset("later.orders", MARK))).contains(MARK + " cannot");
         assertThat(refusal(new MetadataCommand.CreatePartitions("later.orders", 2, List.of())))

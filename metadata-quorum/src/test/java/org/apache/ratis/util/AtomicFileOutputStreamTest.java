@@ -82,7 +82,7 @@ class AtomicFileOutputStreamTest {
     void oneWhoDoesNotMindAFailedWriteIsToldByTheClose() throws IOException {
         AtomicFileOutputStream out = new AtomicFileOutputStream(new FullDisk(written), file, written);
         assertThatIOException().isThrownBy(() -> out.write(1));
-        assertThatIOException().isThrownBy(out::close).withMessageContaining("stays as it was");
+        assertThatIOException().isThrownBy(out::close).withMessageContaining("is unchanged");
         out.close();
         assertThat(file).hasContent(BEFORE);
     }

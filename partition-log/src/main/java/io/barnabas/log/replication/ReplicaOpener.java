@@ -189,7 +189,7 @@ final class ReplicaOpener {
         Optional<byte[]> recoveryPoint = recoveryPoint(id, log);
         if (recoveryPoint.isEmpty() && !Files.isDirectory(log)) {
             // Made by a release without recovery points: it may have held anything.
-            throw new LostDataException(log + " is gone");
+            throw new LostDataException(log + " no longer exists");
         }
         return ReplicaLog.open(
                 new ReplicaLog.Setting(

@@ -302,10 +302,10 @@ final class ClassicGroup implements Group {
 
     private String message(GroupError error, String memberId) {
         return switch (error) {
-            case ILLEGAL_GENERATION -> "Group " + id + " is in generation " + rebalance.generation() + " now.";
+            case ILLEGAL_GENERATION -> "Group " + id + " is now in generation " + rebalance.generation() + ".";
             case REBALANCE_IN_PROGRESS -> "Group " + id + " is rebalancing.";
             case FENCED_INSTANCE_ID ->
-                "Another client with the same group.instance.id took the place of " + memberId + ".";
+                "Another client with the same group.instance.id replaced member " + memberId + ".";
             case INCONSISTENT_GROUP_PROTOCOL ->
                 "Group " + id + " uses protocol " + rebalance.protocol().orElse("") + " of type "
                         + rebalance.protocolType() + ".";

@@ -18,7 +18,7 @@ final class ClassicGroups {
     void join(GroupRequest.Join request, long ticket, Turn turn) {
         GroupSettings.Classic limits = groups.settings().classic();
         if (request.group().isEmpty()) {
-            turn.fail(ticket, GroupError.INVALID_GROUP_ID, "A group that is joined needs an id.");
+            turn.fail(ticket, GroupError.INVALID_GROUP_ID, "A group id is required to join a group.");
             return;
         }
         if (request.sessionTimeoutMs() < limits.minSessionTimeoutMs()

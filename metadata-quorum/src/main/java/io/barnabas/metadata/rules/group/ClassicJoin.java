@@ -59,10 +59,7 @@ final class ClassicJoin {
         if (roster.giveUp(request.memberId())) {
             groups.deadlines().cancel(groupId, Kind.PENDING_JOIN, request.memberId());
         }
-        turn.fail(
-                ticket,
-                GroupError.GROUP_MAX_SIZE_REACHED,
-                "Group " + groupId + " has as many members as group.max.size allows.");
+        turn.fail(ticket, GroupError.GROUP_MAX_SIZE_REACHED, "Group " + groupId + " has reached group.max.size.");
         rebalance.completeIfAllJoined(turn);
     }
 
@@ -100,7 +97,7 @@ final class ClassicJoin {
         }
         Optional<GroupError> refusal = roster.refusal(memberId, request.groupInstanceId());
         if (refusal.isPresent()) {
-            turn.fail(ticket, refusal.get(), "Member " + memberId + " is not in group " + groupId + " now.");
+            turn.fail(ticket, refusal.get(), "Member " + memberId + " is not currently in group " + groupId + ".");
             return;
         }
         ClassicMember member = roster.find(memberId).orElseThrow();

@@ -113,7 +113,10 @@ final class ClassicMember {
      * waits is refused.
      */
     void rejoins(GroupRequest.Join request, long ticket, Turn turn) {
-        failJoin(GroupError.REBALANCE_IN_PROGRESS, "Another JoinGroup of the member took its place.", turn);
+        failJoin(
+                GroupError.REBALANCE_IN_PROGRESS,
+                "A newer JoinGroup request from the member replaced this request.",
+                turn);
         protocols = request.protocols();
         sessionTimeoutMs = request.sessionTimeoutMs();
         rebalanceTimeoutMs = request.rebalanceTimeoutMs();
@@ -122,7 +125,10 @@ final class ClassicMember {
 
     /** Waits for the member's assignment. An earlier SyncGroup that still waits is refused. */
     void awaitsSync(long ticket, Turn turn) {
-        failSync(GroupError.REBALANCE_IN_PROGRESS, "Another SyncGroup of the member took its place.", turn);
+        failSync(
+                GroupError.REBALANCE_IN_PROGRESS,
+                "A newer SyncGroup request from the member replaced this request.",
+                turn);
         syncTicket = OptionalLong.of(ticket);
     }
 

@@ -134,13 +134,12 @@ final class ClassicMembersInConsumerGroup {
             // The member was removed when it timed out, and still uses partitions that other members have by now.
             return refused(
                     GroupError.UNKNOWN_MEMBER_ID,
-                    "'" + request.memberId() + "' is not a member of group " + group.id() + " any more.");
+                    "'" + request.memberId() + "' is no longer a member of group " + group.id() + ".");
         } else if (group.isFull()
                 && namesake.isEmpty()
                 && group.member(request.memberId()).isEmpty()) {
             return refused(
-                    GroupError.GROUP_MAX_SIZE_REACHED,
-                    "Group " + group.id() + " has as many members as group.consumer.max.size allows.");
+                    GroupError.GROUP_MAX_SIZE_REACHED, "Group " + group.id() + " has reached group.consumer.max.size.");
         }
         return Optional.empty();
     }
@@ -236,7 +235,7 @@ final class ClassicMembersInConsumerGroup {
             turn.fail(
                     ticket,
                     GroupError.INCONSISTENT_GROUP_PROTOCOL,
-                    "Member " + member.id() + " was told to use protocol " + protocol.name() + ".");
+                    "Member " + member.id() + " must use protocol " + protocol.name() + ".");
         } else if (member.epoch() < group.groupEpoch() && member.state() != State.UNREVOKED) {
             // A member that has to give up partitions first must be told so now, before it catches up.
             joinAgainInTime(member, turn);
@@ -336,8 +335,7 @@ final class ClassicMembersInConsumerGroup {
         if (namesake.isPresent() && !namesake.get().id().equals(memberId)) {
             return refused(
                     GroupError.FENCED_INSTANCE_ID,
-                    "Another member has taken the place of " + memberId + " with instance id " + instanceId.get()
-                            + ".");
+                    "Another member has replaced " + memberId + " with instance id " + instanceId.get() + ".");
         } else if (group.member(memberId).isEmpty() || (instanceId.isPresent() && namesake.isEmpty())) {
             return refused(
                     GroupError.UNKNOWN_MEMBER_ID, "'" + memberId + "' is not a member of group " + group.id() + ".");

@@ -192,7 +192,7 @@ final class ClassicRebalance {
 
     /** Replaces a static member that comes back under a new id; requests under the old one are fenced at once (KIP-345). */
     ClassicMember replace(ClassicMember old, String newId, Turn turn) {
-        String fenced = "Another client with the same group.instance.id took the member's place.";
+        String fenced = "Another client with the same group.instance.id replaced the member.";
         old.failJoin(GroupError.FENCED_INSTANCE_ID, fenced, turn);
         old.failSync(GroupError.FENCED_INSTANCE_ID, fenced, turn);
         ClassicMember renamed = old.renamed(newId);

@@ -78,7 +78,7 @@ final class ConsumerGroup implements Group {
     }
 
     private static void notMine(GroupRecord record) {
-        throw new IllegalArgumentException("a consumer group has no use for " + record);
+        throw new IllegalArgumentException("a consumer group cannot apply " + record);
     }
 
     private ConsumerMember memberOrUnknown(String memberId) {

@@ -42,7 +42,7 @@ final class ConsumerHeartbeats {
             return refused(
                     GroupError.UNSUPPORTED_ASSIGNOR,
                     "There is no server-side assignor '"
-                            + request.serverAssignor().get() + "'; there are "
+                            + request.serverAssignor().get() + "'; the available assignors are "
                             + Assignor.ALL.stream().map(Assignor::name).toList() + ".");
         }
         return request.subscribedRegex()

@@ -30,16 +30,18 @@ final class ConsumerMigration {
         if (!settings.consumer().migration().mayUpgrade()) {
             return refused(group, "group.consumer.migration.policy does not allow it");
         } else if (!state.protocolType().equals(ConsumerProtocolFormat.PROTOCOL_TYPE)) {
-            return refused(group, "its members are not consumers but '" + state.protocolType() + "'");
+            return refused(group, "its protocol type is '" + state.protocolType() + "', not 'consumer'");
         } else if (state.members().size() >= settings.consumer().maxSize()) {
             return refused(group, "it would have more members than group.consumer.max.size allows");
         }
         for (ClassicMemberState member : state.members()) {
             Optional<Assignment> assignment = ConsumerProtocolFormat.readAssignment(member.assignment());
             if (subscription(state, member).isEmpty() || assignment.isEmpty()) {
-                return refused(group, "what member " + member.memberId() + " says is not the format of consumers");
+                return refused(
+                        group,
+                        "the metadata of member " + member.memberId() + " is not in the consumer protocol format");
             } else if (assignment.get().hasUserData()) {
-                return refused(group, "its assignor tells members more than their partitions, which would be lost");
+                return refused(group, "its assignor sends user data to members, which would be lost");
             }
         }
         return Optional.empty();
@@ -67,7 +69,7 @@ final class ConsumerMigration {
     static ConsumerGroup upgrade(ClassicGroup classic, Groups groups, Turn turn) {
         ClassicGroupState state = classic.state();
         classic.disband(
-                GroupError.REBALANCE_IN_PROGRESS, "The group changes to the consumer protocol; join again.", turn);
+                GroupError.REBALANCE_IN_PROGRESS, "The group is migrating to the consumer protocol; join again.", turn);
         turn.write(new GroupRecord.MembershipRemoved(classic.id()));
         ConsumerGroup group = new ConsumerGroup(groups, classic.id());
         groups.put(group);

@@ -115,7 +115,7 @@ final class ConsumerProtocolFormat {
     }
 
     private static IllegalArgumentException malformed() {
-        return new IllegalArgumentException("malformed bytes of the consumer protocol");
+        return new IllegalArgumentException("malformed consumer protocol data");
     }
 
     private static int readVersion(ByteBuffer in) {

@@ -98,7 +98,7 @@ public final class GroupMachine {
                         .allMatch(offset -> link.mirror(offset.topicId()).isPresent()))
                 .isPresent();
         if (!isMirrored) {
-            turn.fail(ticket, GroupError.FENCED_LEADER_EPOCH, "The link does not mirror these topics now.");
+            turn.fail(ticket, GroupError.FENCED_LEADER_EPOCH, "The link is not currently mirroring these topics.");
         } else if (request.isShare()) {
             List<GroupRequest.SharePosition> positions = request.offsets().stream()
                     .map(to -> new GroupRequest.SharePosition(to.topicId(), to.topic(), to.partition(), to.offset()))

@@ -60,7 +60,7 @@ record MemberAssignment<K>(
                     return state;
                 }
             }
-            throw new IllegalArgumentException("no member of a consumer group is in a state '" + label + "'");
+            throw new IllegalArgumentException("'" + label + "' is not a valid state of a consumer group member");
         }
     }
 

@@ -47,7 +47,7 @@ record MemberFencing<K>(
         } else if (member.isEmpty() && namesake.isEmpty() && size >= maxSize) {
             return refused(
                     GroupError.GROUP_MAX_SIZE_REACHED,
-                    "Group " + group + " is full: it may have " + maxSize + " members.");
+                    "Group " + group + " is full: it may have at most " + maxSize + " members.");
         }
         return Optional.empty();
     }
@@ -62,11 +62,11 @@ record MemberFencing<K>(
         if (instanceId.isPresent() && namesake.isEmpty()) {
             return refused(
                     GroupError.UNKNOWN_MEMBER_ID,
-                    "Group " + group + " has no member of instance id " + instanceId.get() + ".");
+                    "Group " + group + " has no member with instance id " + instanceId.get() + ".");
         } else if (namesake.isPresent() && !namesake.get().id().equals(memberId)) {
             return refused(
                     GroupError.FENCED_INSTANCE_ID,
-                    "Member " + namesake.get().id() + " has taken the place of " + memberId + " with instance id "
+                    "Member " + namesake.get().id() + " has replaced " + memberId + " with instance id "
                             + instanceId.orElseThrow() + ".");
         }
         return member.isPresent()
@@ -82,7 +82,7 @@ record MemberFencing<K>(
                         ? Optional.empty()
                         : refused(
                                 GroupError.FENCED_MEMBER_EPOCH,
-                                notAt(epoch) + " It must give up all partitions and join again."));
+                                notAt(epoch) + " It must release all partitions and join again."));
     }
 
     /** Whether the answer with the newer epoch may have been lost. A member that owns no more than is assigned does no harm. */

@@ -27,7 +27,7 @@ interface MemberHeartbeat {
         } else if (rack().filter(String::isEmpty).isPresent()) {
             return Optional.of("the rack is empty");
         } else if (memberEpoch() < MemberAssignment.LEFT_FOR_NOW) {
-            return Optional.of("there is no member epoch " + memberEpoch());
+            return Optional.of(memberEpoch() + " is not a valid member epoch");
         } else if (memberEpoch() != 0 && memberId().isEmpty()) {
             return Optional.of("only a member that joins may have no member id");
         } else if (memberEpoch() == MemberAssignment.LEFT_FOR_NOW

@@ -134,14 +134,15 @@ final class ShareGroup implements Group {
             return member == null && members.size() >= maxSize
                     ? refused(
                             GroupError.GROUP_MAX_SIZE_REACHED,
-                            "Group " + id + " is full: it may have " + maxSize + " members (group.share.max.size).")
+                            "Group " + id + " is full: it may have at most " + maxSize
+                                    + " members (group.share.max.size).")
                     : Optional.empty();
         } else if (member == null) {
             return refused(
                     GroupError.UNKNOWN_MEMBER_ID,
                     "'" + request.memberId() + "' is not a member of share group " + id + ".");
         } else if (request.memberEpoch() < LEAVING) {
-            return refused(GroupError.INVALID_REQUEST, "There is no member epoch " + request.memberEpoch() + ".");
+            return refused(GroupError.INVALID_REQUEST, request.memberEpoch() + " is not a valid member epoch.");
         }
         // An answer may have been lost, and a member that owns no partitions does no harm with an older assignment.
         boolean known = request.memberEpoch() == LEAVING
@@ -151,7 +152,7 @@ final class ShareGroup implements Group {
                 : refused(
                         GroupError.FENCED_MEMBER_EPOCH,
                         "Group " + id + " is at epoch " + state.groupEpoch() + "; member " + request.memberId()
-                                + " was never told epoch " + request.memberEpoch() + " and must join again.");
+                                + " was never assigned epoch " + request.memberEpoch() + " and must join again.");
     }
 
     private static Optional<Refused> refused(GroupError error, String message) {

@@ -160,7 +160,7 @@ final class ShareHolders {
             turn.fail(
                     ticket,
                     GroupError.NON_EMPTY_GROUP,
-                    "Share group " + group.id() + " has members; stop them before its offsets are changed.");
+                    "Share group " + group.id() + " has members; stop them before changing its offsets.");
         }
         return !group.isEmpty();
     }

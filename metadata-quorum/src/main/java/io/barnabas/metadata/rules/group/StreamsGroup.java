@@ -327,7 +327,7 @@ final class StreamsGroup implements Group {
         if (groupEpoch != assignmentEpoch) {
             String setting = isGathering() ? "streams.initial.rebalance.delay.ms" : "streams.assignment.interval.ms";
             statuses.add(new StreamsStatus(
-                    StreamsStatus.Code.ASSIGNMENT_DELAYED, "The assignment waits for " + setting + "."));
+                    StreamsStatus.Code.ASSIGNMENT_DELAYED, "The assignment is waiting for " + setting + "."));
         }
         shutdownBy.ifPresent(by -> statuses.add(new StreamsStatus(
                 StreamsStatus.Code.SHUTDOWN_APPLICATION,

@@ -83,7 +83,7 @@ final class StreamsGroups {
             return ConsumerHeartbeats.invalid("a member that joins must send empty lists of tasks");
         } else if (request.client().size() > StreamsClient.MAX_SIZE) {
             return ConsumerHeartbeats.invalid(
-                    "the member's names and tags take more than " + StreamsClient.MAX_SIZE + " bytes");
+                    "the member's names and tags exceed " + StreamsClient.MAX_SIZE + " bytes");
         }
         return request.topology()
                 .flatMap(Topology::validationError)
@@ -96,7 +96,8 @@ final class StreamsGroups {
             // Clients replace the message of UNSUPPORTED_VERSION by one of their own.
             return refused(
                     GroupError.INVALID_REQUEST,
-                    "The cluster has no Streams groups until its upgrade is finished: 'barnabas upgrade finish'.");
+                    "Streams groups are not available until the cluster's upgrade is finished; run"
+                            + " 'barnabas upgrade finish'.");
         } else if (other.isPresent() && other.get() instanceof ShareGroup) {
             return refused(GroupError.GROUP_ID_NOT_FOUND, "Group " + request.group() + " is a share group.");
         } else if (other.isPresent() && !other.get().isEmpty()) {
@@ -126,7 +127,7 @@ final class StreamsGroups {
             return refused(
                     GroupError.STREAMS_INVALID_TOPOLOGY_EPOCH,
                     "The members of group " + group.id()
-                            + " run another topology. Stop them all before the new one starts.");
+                            + " run a different topology. Stop all of them before starting the new topology.");
         }
         return fencing.join(group.members().size(), group.settings(turn).maxSize());
     }

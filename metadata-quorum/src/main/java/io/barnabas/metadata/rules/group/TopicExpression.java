@@ -27,7 +27,7 @@ final class TopicExpression {
             return Optional.empty();
         } catch (PatternSyntaxException e) {
             return Optional.of(
-                    "'" + expression + "' is not a regular expression of RE2 syntax: " + e.getDescription() + ".");
+                    "'" + expression + "' is not a valid RE2 regular expression: " + e.getDescription() + ".");
         }
     }
 

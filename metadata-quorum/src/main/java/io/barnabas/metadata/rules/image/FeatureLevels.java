@@ -22,7 +22,7 @@ public final class FeatureLevels {
          * A replica whose log lacks records that it held durably does not run. Earlier releases do not keep track of
          * such records.
          */
-        RECOVERY_POINTS(2, "replicas that miss log files which vanished"),
+        RECOVERY_POINTS(2, "detection of log files that are missing from a replica"),
         /** Settings of one node or of all, and subscriptions to client metrics, are kept in the metadata. */
         DYNAMIC_SETTINGS(3, "settings that change while nodes run"),
         /** Leaders send consumers to followers (KIP-392), which earlier releases would send back. */
@@ -37,7 +37,7 @@ public final class FeatureLevels {
          * The metadata has the log start offset of each tiered partition, so that missing objects are noticed, and a
          * recovered partition takes its records back from the bucket. Manifests list earlier log start offsets.
          */
-        TIERED_LOG_STATE(5, "detection of missing objects, and recovery of partitions from the bucket"),
+        TIERED_LOG_STATE(5, "detection of missing objects, and recovery of partitions from remote storage"),
         /** After a crash, acknowledged batches may be only in the journal, which earlier releases do not replay. */
         JOURNAL(6, "one fsync for the small batches of all partitions on a disk"),
         /** One frame between nodes carries the messages of many partitions. */
@@ -47,7 +47,7 @@ public final class FeatureLevels {
         /** A replica without batches may have no files, which earlier releases would take for lost ones. */
         FILES_ON_FIRST_WRITE(6, "partitions that have no files until they are written"),
         /** The metadata has the highest node id that was reserved or unregistered. */
-        NODE_IDS(7, "ids for nodes that join by one command"),
+        NODE_IDS(7, "automatic ids for nodes that join with one command"),
         /** Earlier releases read {@code default.replication.factor} from their file only. */
         DYNAMIC_REPLICATION_FACTOR(7, "a default replication factor that changes while nodes run"),
         /** The metadata has the balancer's requests, the partitions that were moved by hand, and the history of moves. */

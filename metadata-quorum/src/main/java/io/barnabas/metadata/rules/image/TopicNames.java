@@ -27,13 +27,15 @@ public final class TopicNames {
             return Optional.of("a topic cannot be named '" + name + "'");
         }
         if (name.length() > MAX_LENGTH) {
-            return Optional.of("a topic name has at most " + MAX_LENGTH + " characters, this one has " + name.length());
+            return Optional.of(
+                    "a topic name can have at most " + MAX_LENGTH + " characters, but this name has " + name.length());
         }
         if (!LEGAL.matcher(name).matches()) {
             return Optional.of("topic name '" + name + "' has characters other than letters, digits, '.', '_' and '-'");
         }
         return OF_KAFKA.contains(name)
-                ? Optional.of("'" + name + "' is Kafka's own topic, and what it would hold is in the metadata here")
+                ? Optional.of(
+                        "'" + name + "' is an internal Kafka topic; Barnabas stores that data in the metadata quorum")
                 : Optional.empty();
     }
 

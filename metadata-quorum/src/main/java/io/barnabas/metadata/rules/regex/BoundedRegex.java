@@ -18,7 +18,7 @@ public final class BoundedRegex {
     /** @throws PatternSyntaxException when the expression is invalid or too large */
     public static Pattern compile(String expression) {
         if (size(expression) > MAX_SIZE) {
-            throw new PatternSyntaxException("it is too long when its repetitions are written out", expression);
+            throw new PatternSyntaxException("it is too long when its repetitions are expanded", expression);
         }
         return Pattern.compile(expression);
     }

@@ -113,7 +113,7 @@ public final class TransactionMachine {
             out.fail(
                     ticket,
                     GroupError.INVALID_PRODUCER_ID_MAPPING,
-                    "no producer has begun with transactional id '" + request.transactionalId() + "'");
+                    "no producer has been initialized with transactional id '" + request.transactionalId() + "'");
         } else {
             serve(request, known, ticket, out);
         }
@@ -176,9 +176,10 @@ public final class TransactionMachine {
         out.fail(
                 ticket,
                 isKnown ? GroupError.PRODUCER_FENCED : GroupError.INVALID_PRODUCER_ID_MAPPING,
-                "transactional id '" + transaction.id() + "' is that of producer "
+                "transactional id '" + transaction.id() + "' belongs to producer "
                         + transaction.producer().id() + " with epoch "
-                        + transaction.producer().epoch() + ", not of " + sent.id() + " with epoch " + sent.epoch());
+                        + transaction.producer().epoch() + ", not to producer " + sent.id() + " with epoch "
+                        + sent.epoch());
     }
 
     private void await(TransactionRequest request, Transaction transaction, long ticket, TransactionStep.Builder out) {
@@ -379,8 +380,8 @@ public final class TransactionMachine {
         out.fail(
                 ticket,
                 GroupError.INVALID_TXN_STATE,
-                "transactional id '" + transaction.id() + "' is in "
-                        + transaction.phase().kafkaName() + ", which cannot be "
+                "transactional id '" + transaction.id() + "' is in state "
+                        + transaction.phase().kafkaName() + ", in which the transaction cannot be "
                         + (end.committed() ? "committed" : "aborted"));
     }
 

@@ -51,7 +51,7 @@ public final class BackupDirectory {
             try {
                 objects.read(keyOf(name), 0, Math.min(size, MetadataBackup.MAX_BYTES), bytes);
             } catch (NoSuchFileException e) {
-                skipped.accept(keyOf(name) + " is gone");
+                skipped.accept(keyOf(name) + " no longer exists");
                 continue;
             }
             try {

@@ -217,9 +217,7 @@ final class BackupSweeper {
         }
         // Some servers go on listing empty directories.
         if (purged > 0) {
-            LOG.info(
-                    "purged {} from the remote storage: no topic has used it for storage.backup.retention.ms",
-                    directory);
+            LOG.info("purged {} from remote storage: no topic has used it for storage.backup.retention.ms", directory);
         }
         return true;
     }

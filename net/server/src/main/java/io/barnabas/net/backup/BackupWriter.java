@@ -88,7 +88,7 @@ final class BackupWriter {
             }
         });
         if (!objects.get(key).map(ObjectStore.Versioned::bytes).equals(Optional.of(bytes.asReadOnlyByteBuffer()))) {
-            throw new IOException(key + " was written, and the store does not return it whole");
+            throw new IOException(key + " was written, but the store does not return it intact");
         }
         ObjectStore.requireMarker(objects);
     }
@@ -98,8 +98,8 @@ final class BackupWriter {
             writer.add(entry);
             // The rest is for what the compressor still holds.
             if (buffer.size() > MetadataBackup.MAX_BYTES - (1 << 20)) {
-                throw new IOException("the metadata takes more than " + (MetadataBackup.MAX_BYTES >> 20)
-                        + " MB when compressed; delete groups that are not used");
+                throw new IOException("the compressed metadata is larger than " + (MetadataBackup.MAX_BYTES >> 20)
+                        + " MB; delete unused groups");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

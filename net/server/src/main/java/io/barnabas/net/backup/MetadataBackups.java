@@ -140,7 +140,7 @@ public final class MetadataBackups implements AutoCloseable {
             throw new IOException(Causes.message(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node stops");
+            throw new InterruptedIOException("the node is stopping");
         }
     }
 
@@ -212,13 +212,13 @@ public final class MetadataBackups implements AutoCloseable {
     private Optional<String> attempt(String what, Optional<String> before, Work work) {
         try {
             work.run();
-            before.ifPresent(_ -> LOG.info("{} works again", what));
+            before.ifPresent(_ -> LOG.info("{} succeeded again", what));
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
             String failure = what + " failed: " + Causes.message(e);
             if (before.isEmpty() && !threads.isShutdown()) {
                 LOG.warn(failure);
-                LOG.debug("its cause", e);
+                LOG.debug("cause of the failure", e);
             }
             return Optional.of(failure);
         }

@@ -58,12 +58,11 @@ public final class BalanceMessages {
         try {
             BalanceRequest request = REQUESTS.readValue(json, BalanceRequest.class);
             if (request == null || request.action() == null) {
-                throw new IllegalArgumentException("the request for the balancer names no action");
+                throw new IllegalArgumentException("the balancer request specifies no action");
             }
             return request;
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(
-                    "the request for the balancer cannot be read: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("cannot parse the balancer request: " + e.getOriginalMessage(), e);
         }
     }
 

@@ -45,7 +45,7 @@ public final class BalanceRequests {
         }
         if (request.action().isOrder() && !(message instanceof AlterPartitionReassignmentsRequestData)) {
             return CompletableFuture.completedFuture(
-                    BalanceAnswer.refused("an order for the balancer needs an AlterPartitionReassignments request"));
+                    BalanceAnswer.refused("a balancer command must be sent in an AlterPartitionReassignments request"));
         }
         return send(request, !PeerRequests.isFromPeer(context));
     }
@@ -63,13 +63,13 @@ public final class BalanceRequests {
         Optional<NodeInfo> leader = broker.quorum().image().node(leaderId);
         if (leader.isEmpty() || !mayForward) {
             return CompletableFuture.completedFuture(
-                    BalanceAnswer.unavailable("the metadata quorum has no leader now"));
+                    BalanceAnswer.unavailable("the metadata quorum currently has no leader"));
         }
         return broker.peers()
                 .ask(leader.get(), BalanceMessages.VERSION, BalanceMessages.request(request), TIMEOUT)
                 .thenApplyAsync(response -> read(response, leaderId), Thread::startVirtualThread)
                 .exceptionally(error -> BalanceAnswer.unavailable("node " + leaderId
-                        + ", which leads the metadata quorum, does not answer: " + Causes.message(error)));
+                        + ", which leads the metadata quorum, does not respond: " + Causes.message(error)));
     }
 
     private static BalanceAnswer read(ApiMessage response, int leader) {

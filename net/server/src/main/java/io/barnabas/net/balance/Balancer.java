@@ -107,12 +107,12 @@ public final class Balancer implements AutoCloseable {
         try {
             tick();
         } catch (ExecutionException e) {
-            LOG.info("the balancer waits for the metadata quorum: {}", Causes.message(e));
+            LOG.info("the balancer is waiting for the metadata quorum: {}", Causes.message(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             if (!thread.isShutdown()) {
-                LOG.error("a round of the balancer failed; the next one begins anew", e);
+                LOG.error("a balancer round failed; the next round starts from scratch", e);
             }
         }
     }
@@ -199,13 +199,13 @@ public final class Balancer implements AutoCloseable {
     CompletableFuture<BalanceAnswer> answer(BalanceRequest request) {
         if (!waitingRequests.tryAcquire()) {
             return CompletableFuture.completedFuture(
-                    BalanceAnswer.unavailable("too many requests wait for the balancer"));
+                    BalanceAnswer.unavailable("too many requests are waiting for the balancer"));
         }
         try {
             return CompletableFuture.supplyAsync(() -> answerNow(request), thread)
                     .whenComplete((_, _) -> waitingRequests.release());
         } catch (RejectedExecutionException e) {
-            return CompletableFuture.completedFuture(BalanceAnswer.unavailable("the node stops"));
+            return CompletableFuture.completedFuture(BalanceAnswer.unavailable("the node is stopping"));
         }
     }
 
@@ -213,8 +213,7 @@ public final class Balancer implements AutoCloseable {
         try {
             QuorumStatus status = broker.quorum().status();
             if (status.leader() != broker.nodeId()) {
-                return BalanceAnswer.unavailable(
-                        "node " + broker.nodeId() + " does not lead the metadata quorum any more");
+                return BalanceAnswer.unavailable("node " + broker.nodeId() + " no longer leads the metadata quorum");
             }
             if (ledTerm != status.term()) {
                 catchUp(status);
@@ -229,10 +228,10 @@ public final class Balancer implements AutoCloseable {
             return BalanceAnswer.unavailable(Causes.message(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return BalanceAnswer.unavailable("the node stops");
+            return BalanceAnswer.unavailable("the node is stopping");
         } catch (RuntimeException e) {
             LOG.error("the balancer failed to answer {}", request, e);
-            return BalanceAnswer.refused("the balancer failed; the log of node " + broker.nodeId() + " says why");
+            return BalanceAnswer.refused("the balancer failed; see the log of node " + broker.nodeId());
         }
     }
 

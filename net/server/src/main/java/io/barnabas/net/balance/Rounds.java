@@ -121,7 +121,7 @@ final class Rounds {
     private void begin(Picture picture, List<Plan.Step> steps, Plan plan)
             throws ExecutionException, InterruptedException {
         LOG.info(
-                "begins {} of {}, which copy {} in all: {}",
+                "starting {} of {} ({} to copy in total): {}",
                 steps.size(),
                 Words.count(plan.steps().size(), "planned move"),
                 Words.size(plan.bytes()),

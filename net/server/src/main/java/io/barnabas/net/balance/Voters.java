@@ -40,8 +40,10 @@ final class Voters {
         LOG.info(
                 "{}:{}{}",
                 next.why(),
-                next.add().map(node -> " node " + node + " gets a vote.").orElse(""),
-                next.remove().map(node -> " node " + node + " loses its vote.").orElse(""));
+                next.add().map(node -> " node " + node + " becomes a voter.").orElse(""),
+                next.remove()
+                        .map(node -> " node " + node + " is no longer a voter.")
+                        .orElse(""));
         change = step(next.add(), quorum::addVoter)
                 .thenCompose(_ -> step(next.remove(), quorum::removeVoter))
                 .exceptionallyCompose(error -> {

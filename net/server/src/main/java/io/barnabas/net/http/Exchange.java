@@ -103,7 +103,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             return refusal(uri, 400, "this is no request that can be read: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return refusal(uri, 503, "the node stops");
+            return refusal(uri, 503, "the node is stopping");
         } catch (IOException | RuntimeException e) {
             LOG.warn("{} {} of {} failed", method, uri, remote, e);
             return refusal(uri, 500, "this failed; the node's log says why");

@@ -158,7 +158,7 @@ final class RecordsAnswer implements RecordSearch.Sink<Map<String, Object>> {
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("the node stops", e);
+            throw new IOException("the node is stopping", e);
         }
     }
 }

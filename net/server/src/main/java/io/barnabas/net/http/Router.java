@@ -224,7 +224,7 @@ public final class Router implements Front {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("the node stops", e);
+            throw new IllegalStateException("the node is stopping", e);
         }
     }
 }

@@ -70,7 +70,7 @@ final class Turns {
                 goOn(eventLoop);
             });
         } catch (RejectedExecutionException e) {
-            turn.answer.completeExceptionally(new DropConnectionException("the node stops"));
+            turn.answer.completeExceptionally(new DropConnectionException("the node is stopping"));
         }
     }
 

@@ -24,7 +24,7 @@ final class LinkParts implements AutoCloseable {
 
     /** Starts all parts. */
     LinkParts(Broker broker) {
-        LOG.info("node {} starts its work for links", broker.nodeId());
+        LOG.info("node {} is starting its link service", broker.nodeId());
         reverser = keep(new Reverser(broker));
         keep(LinkCheckpoints.start(broker));
         synchronizer = keep(new Synchronizer(broker));

@@ -59,7 +59,7 @@ public final class LinkRequests {
                     context.remote().getAddress().getHostAddress(),
                     request.toString().replaceAll("\\p{Cntrl}", "?"),
                     answer.error() != null
-                            ? ", refused"
+                            ? ", rejected"
                             : request.body() != null
                                             && request.body().path("dryRun").asBoolean()
                                     ? ", dry run"
@@ -79,7 +79,8 @@ public final class LinkRequests {
                 .filter(_ -> mayForward)
                 .map(node ->
                         LinkCalls.send(broker, node, request, LEADER_TIMEOUT).join())
-                .orElseGet(() -> LinkAnswer.failed(LinkException.unavailable("the metadata quorum has no leader now")));
+                .orElseGet(() ->
+                        LinkAnswer.failed(LinkException.unavailable("the metadata quorum currently has no leader")));
     }
 
     private LinkAnswer answerHere(LinkRequest request) {

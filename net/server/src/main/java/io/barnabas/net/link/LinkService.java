@@ -56,7 +56,7 @@ public final class LinkService implements AutoCloseable {
         try {
             parts();
         } catch (LinkException e) {
-            LOG.debug("the work for links does not start: {}", e.getMessage());
+            LOG.debug("cannot start the link service: {}", e.getMessage());
         }
     }
 

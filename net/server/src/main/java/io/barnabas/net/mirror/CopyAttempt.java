@@ -170,8 +170,8 @@ final class CopyAttempt {
         if (next > latest) {
             fail(new MirrorProblem(
                     Kind.DIVERGED,
-                    "it ends at offset " + latest + " there and at " + next
-                            + " here: the other cluster has lost records, or has created the topic again"));
+                    "the partition ends at offset " + latest + " there and at " + next
+                            + " here: the other cluster has lost records, or has recreated the topic"));
             return false;
         }
         long from = Math.max(earliest, copy.from());
@@ -283,8 +283,9 @@ final class CopyAttempt {
         Overlap.firstMismatch(original.byOffset(), copied, copy.isCompacted())
                 .ifPresent(offset -> fail(new MirrorProblem(
                         Kind.DIVERGED,
-                        "the record at offset " + offset + " is not the one that was copied: the other cluster has"
-                                + " truncated the partition, or has created the topic again")));
+                        "the record at offset " + offset
+                                + " differs from the copied record: the other cluster has truncated the partition,"
+                                + " or has recreated the topic")));
         resume();
     }
 
@@ -343,11 +344,11 @@ final class CopyAttempt {
         if (isStalled && next >= lastStableOffset) {
             return new MirrorProblem(
                     Kind.OPEN_TRANSACTION,
-                    "a transaction that begins at offset " + lastStableOffset
-                            + " is still open in the other cluster, and holds back all later records");
+                    "a transaction that starts at offset " + lastStableOffset
+                            + " is still open in the other cluster, and blocks all later records");
         }
         if (exchange.isThrottled() && exchange.receivedNs() - atEndNs > STALL_NS) {
-            return new MirrorProblem(Kind.THROTTLED, "a quota of the other cluster slows the copying");
+            return new MirrorProblem(Kind.THROTTLED, "copying is throttled by a quota of the other cluster");
         }
         return isStalled ? notDelivered() : null;
     }
@@ -355,7 +356,7 @@ final class CopyAttempt {
     private MirrorProblem notDelivered() {
         return new MirrorProblem(
                 Kind.NOT_DELIVERED,
-                "the other cluster has records from offset " + fetchOffset() + " on, but does not deliver them");
+                "the other cluster has records from offset " + fetchOffset() + " onward, but does not return them");
     }
 
     /** Hands a piece to the destination, unless the attempt has ended. {@code released} is run in any case. */

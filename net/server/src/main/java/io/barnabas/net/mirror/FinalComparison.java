@@ -37,7 +37,7 @@ import org.apache.kafka.common.config.TopicConfig;
  */
 public final class FinalComparison {
 
-    private static final String EARLIER_RECORDS = "the earlier ones";
+    private static final String EARLIER_RECORDS = "the earlier records";
 
     private final ClusterReader source;
     private final ComparedCopy copy;
@@ -225,11 +225,12 @@ public final class FinalComparison {
     private Comparison explainGroups(Comparison all) {
         return all.expecting(
                         one -> one.item().isGroup() && one.result().isPresent() && copy.isInUse(one.item()),
-                        "the group has members here, which commit their own positions")
+                        "the group has members here, which commit their own offsets")
                 .expecting(
                         one -> one.item().isGroup() && one.isGreaterInResult(),
-                        "a group that is further here keeps its position. If it has not run here yet, it was moved back in"
-                                + " the other cluster: do the same here with 'barnabas group reset-offsets'");
+                        "a group that is further ahead here keeps its offset. If the group has not run"
+                                + " here yet, its offset was reset in the other cluster: do the same here with"
+                                + " 'barnabas group reset-offsets'");
     }
 
     private Comparison explainSettings(Comparison all) {
@@ -240,7 +241,7 @@ public final class FinalComparison {
             Optional<String> reason = Optional.ofNullable(topics.get(one.item().name()))
                     .filter(_ -> one.item().kind() == Item.Kind.TOPIC)
                     .map(topic -> topic.settings().ignored().get(one.property()))
-                    .map(ignored -> "not copied, since " + ignored.reason());
+                    .map(ignored -> "not copied, because " + ignored.reason());
             if (reason.isPresent()) {
                 comparison = comparison.expecting(one::equals, reason.get());
             }
@@ -262,10 +263,11 @@ public final class FinalComparison {
         }
         return all.expecting(
                         one -> one.property().equals(Description.START) && untrimmed.contains(one.item()),
-                        "its cleanup.policy allows no trimming")
+                        "its cleanup.policy does not allow deleting records")
                 .expecting(
                         one -> one.property().equals(Description.START) && expired.contains(one.item()),
-                        "the records between are beyond the topic's retention, which this cluster has applied first");
+                        "the records between the two start offsets are past the topic's retention, and"
+                                + " this cluster deleted them first");
     }
 
     /**

@@ -201,7 +201,7 @@ public final class Mirror implements AutoCloseable {
     static MirrorProblem unreachable(Node broker, Throwable failure) {
         return new MirrorProblem(
                 Kind.UNREACHABLE,
-                broker.host() + ":" + broker.port() + " does not answer: " + Causes.message(failure),
+                broker.host() + ":" + broker.port() + " does not respond: " + Causes.message(failure),
                 failure);
     }
 

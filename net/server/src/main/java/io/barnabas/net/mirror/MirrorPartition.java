@@ -106,7 +106,7 @@ public final class MirrorPartition {
         long problemAgeMs = problem == null ? Long.MAX_VALUE : TimeUnit.NANOSECONDS.toMillis(nowNs - failingSinceNs);
         if (problem == null) {
             problem = uncommittedAppends > 0 && nowNs - awaitsCommitSinceNs > SLOW_COMMIT_NS
-                    ? new MirrorProblem(Kind.DESTINATION, "too few replicas of the copy store the records")
+                    ? new MirrorProblem(Kind.DESTINATION, "too few replicas in this cluster have stored the records")
                     : delay;
         }
         return new Progress(

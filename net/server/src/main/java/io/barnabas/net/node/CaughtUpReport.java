@@ -58,7 +58,7 @@ final class CaughtUpReport {
     }
 
     Duty duty() {
-        return new Duty("looking whether the replicas have caught up", Duration.ofMillis(200), this::look);
+        return new Duty("checking whether the replicas have caught up", Duration.ofMillis(200), this::look);
     }
 
     private void look() {
@@ -107,7 +107,8 @@ final class CaughtUpReport {
         if (out && !complained) {
             complained = true;
             LOG.warn(
-                    "this node counts as in sync, though replicas have not caught up {} s after the start: {}",
+                    "this node now counts as in sync, although some replicas have not caught up {} s"
+                            + " after startup: {}",
                     TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS),
                     PendingPartitions.summary(lacking, MOST_NAMED));
         }

@@ -21,21 +21,21 @@ final class ChangedRaftAddress {
         String configured = config.raft().metadataAddress().toString();
         HostPort listener = config.raft().metadataListener();
         if (!listener.isWildcard() && !listener.overlaps(config.raft().metadataAddress())) {
-            return Optional.of(
-                    "node " + node + " waits for a majority of the metadata quorum. It listens at " + listener
-                            + ", and the other nodes are told its entry in quorum.voters, " + configured
-                            + "; if the node has moved, change that entry too");
+            return Optional.of("node " + node + " is waiting for a majority of the metadata quorum. It listens on "
+                    + listener + ", but advertises its entry in quorum.voters, " + configured
+                    + ", to the other nodes; if the node has moved, change that entry too");
         }
         List<Integer> voters = quorum.status().voters().stream()
                 .map(QuorumStatus.Member::nodeId)
                 .toList();
         return quorum.recordedAddress()
                 .filter(recorded -> !recorded.equals(configured) && voters.contains(node) && voters.size() > 1)
-                .map(recorded -> "the Raft address of node " + node + " has changed from " + recorded + " to "
-                        + configured + ", and it waits until it has found a majority of the voters; if they have moved"
-                        + " too, put their new addresses into quorum.voters. If they run an earlier release, leave the"
-                        + " node running, run 'barnabas quorum remove-voter " + node + "', and when the node serves,"
-                        + " run 'barnabas quorum add-voter " + node + "'. See 'Changing the address of a node' in"
-                        + " docs/operations.md");
+                .map(recorded ->
+                        "the Raft address of node " + node + " has changed from " + recorded + " to " + configured
+                                + ", and the node is waiting for a majority of the voters. If the voters have moved too,"
+                                + " put their new addresses into quorum.voters. If they run an earlier release, leave this"
+                                + " node running, run 'barnabas quorum remove-voter " + node
+                                + "', and when the node is serving, run 'barnabas quorum add-voter " + node
+                                + "'; see docs/operate/change-a-node-address.md");
     }
 }

@@ -87,7 +87,7 @@ final class ClientParts {
         certificates.add(encrypted::certificates);
         // Reading files may be slow.
         new Duty(
-                        "looking at the certificates",
+                        "checking the certificates",
                         Duration.ofDays(1),
                         () -> Thread.ofVirtual().start(certificates::warn))
                 .repeatOn(control);

@@ -142,7 +142,7 @@ final class ClusterParts {
     private CompletableFuture<Void> renew(MetadataQuorum quorum, UUID partition) {
         Optional<TopicInfo> topic = quorum.image().topicOf(partition);
         if (topic.isEmpty()) {
-            return CompletableFuture.failedFuture(new IOException("its topic is gone"));
+            return CompletableFuture.failedFuture(new IOException("its topic was deleted"));
         }
         return quorum.propose(new MetadataCommand.RenewReplica(
                         topic.get().id(), PartitionIds.partition(partition), config.nodeId()))

@@ -28,7 +28,7 @@ record Duty(String name, Duration pause, Runnable step) {
         try {
             step.run();
         } catch (RuntimeException e) {
-            LOG.error("{} failed, next try in {} ms", name, pause.toMillis(), e);
+            LOG.error("{} failed; retrying in {} ms", name, pause.toMillis(), e);
         }
     }
 }

@@ -51,7 +51,7 @@ final class EncryptedListeners implements AutoCloseable {
     /** Returns why a listener could not run with these settings of the node; empty when it could. Reads files. */
     Optional<String> validationError(String listener, Map<String, String> node) {
         if (!byName.containsKey(listener)) {
-            return Optional.of("the node has no listener " + listener + " with TLS; it has "
+            return Optional.of("the node has no TLS listener named " + listener + "; its TLS listeners are: "
                     + (byName.isEmpty() ? "none" : String.join(", ", byName.keySet())));
         }
         try (ListenerTls trial = load(listener, node)) {
@@ -60,9 +60,10 @@ final class EncryptedListeners implements AutoCloseable {
             return Optional.empty();
         } catch (CertificateException e) {
             return Optional.of(
-                    "the new certificate of listener " + listener + " is not valid now: " + Causes.message(e));
+                    "the new certificate of listener " + listener + " is not currently valid: " + Causes.message(e));
         } catch (IOException | IllegalArgumentException e) {
-            return Optional.of("listener " + listener + " keeps its stores: " + Causes.message(e));
+            return Optional.of(
+                    "listener " + listener + " keeps its previous key store and trust store: " + Causes.message(e));
         }
     }
 

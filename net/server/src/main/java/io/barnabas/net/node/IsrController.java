@@ -86,7 +86,7 @@ final class IsrController {
     }
 
     Duty duty() {
-        return new Duty("checking the ISR of the partitions led here", Duration.ofMillis(250), this::check);
+        return new Duty("checking the ISR of the partitions that this node leads", Duration.ofMillis(250), this::check);
     }
 
     private void check() {
@@ -204,13 +204,17 @@ final class IsrController {
 
     private void transfer(TopicInfo topic, PartitionInfo partition, UUID id, int node) {
         if (transferring.add(id)) {
-            LOG.info("{}-{}: transfers the leadership to node {}", topic.name(), partition.partition(), node);
+            LOG.info("{}-{}: transferring leadership to node {}", topic.name(), partition.partition(), node);
             // The calling thread may have to carry out other steps of the replica, which read its files.
             Thread.startVirtualThread(() -> host.handOver(id, node).whenComplete((done, error) -> {
                 transferring.remove(id);
                 ended.add(id);
                 if (error != null) {
-                    LOG.info("{}-{}: not transferred yet: {}", topic.name(), partition.partition(), error.toString());
+                    LOG.info(
+                            "{}-{}: leadership is not transferred yet: {}",
+                            topic.name(),
+                            partition.partition(),
+                            error.toString());
                 }
             }));
         }
@@ -228,7 +232,9 @@ final class IsrController {
                     proposing = false;
                     if (error != null) {
                         LOG.info(
-                                "members of {} partitions cannot be changed yet: {}", changes.size(), error.toString());
+                                "the replica sets of {} partitions cannot be changed yet: {}",
+                                changes.size(),
+                                error.toString());
                     }
                 });
     }

@@ -33,7 +33,7 @@ record JoinRequests(NodeConfig config, MetadataQuorum quorum) {
                 config.raft().voters().stream().mapToInt(Voter::nodeId).max().orElse(0);
         return quorum.propose(new MetadataCommand.ReserveNodeId(highestVoter))
                 .handle((result, error) -> switch (result) {
-                    case null -> refusal("its metadata quorum does not answer; start the nodes that are down");
+                    case null -> refusal("its metadata quorum does not respond; start the nodes that are down");
                     case CommandResult.Refused refused -> refusal(refused.message());
                     case CommandResult.Accepted accepted -> offer(((CommandReply.NodeId) accepted.reply()).id());
                 });

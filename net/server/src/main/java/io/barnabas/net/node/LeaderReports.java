@@ -167,12 +167,12 @@ final class LeaderReports {
     private void answered(Map<UUID, Integer> sent, CommandResult result, Throwable error) {
         inFlight = false;
         if (error != null) {
-            LOG.debug("a report of {} elections got no answer and is sent again", sent.size(), error);
+            LOG.debug("a report of {} leader elections got no response; retrying", sent.size(), error);
             retryLater();
             return;
         }
         if (result instanceof CommandResult.Refused refused) {
-            LOG.warn("the metadata quorum refuses a report of elections: {}", refused.message());
+            LOG.warn("the metadata quorum rejected a report of leader elections: {}", refused.message());
         }
         // A report that the image does not show is left to the sweep, as repeating it at once would not help.
         sent.forEach(pending::remove);

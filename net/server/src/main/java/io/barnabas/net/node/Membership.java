@@ -122,7 +122,7 @@ final class Membership {
     }
 
     private void noAnswer(Throwable error, Runnable again) {
-        complain("the metadata quorum does not answer yet: " + Causes.message(error));
+        complain("the metadata quorum does not respond yet: " + Causes.message(error));
         control.schedule(again, RETRY_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -173,19 +173,19 @@ final class Membership {
                 warnIfDecommissioned();
             }
             case CommandResult.Accepted other ->
-                throw new IllegalStateException("unexpected answer to a registration: " + other);
+                throw new IllegalStateException("unexpected response to a registration: " + other);
             case CommandResult.Refused(Refusal reason, String message)
             when reason == Refusal.INCONSISTENT_CLUSTER_ID
                     && !quorum.image().clusterId().isEmpty() -> {
                 joined.completeExceptionally(new NodeStartException(
-                        "the metadata quorum refuses this node: " + message + "; correct quorum.voters or log.dirs"));
+                        "the metadata quorum rejected this node: " + message + "; correct quorum.voters or log.dirs"));
                 if (!joined.isCompletedExceptionally()) {
-                    complain("the metadata quorum refuses this node: " + message);
+                    complain("the metadata quorum rejected this node: " + message);
                     retry();
                 }
             }
             case CommandResult.Refused(Refusal reason, String message) -> {
-                complain("the metadata quorum refuses this node for now: " + message);
+                complain("the metadata quorum temporarily rejected this node: " + message);
                 retry();
             }
         }
@@ -195,8 +195,8 @@ final class Membership {
         int id = registration.nodeId();
         if (NodeOverrides.isDecommissioned(quorum.image(), id)) {
             LOG.warn("node " + id
-                    + " is decommissioned: it gets no replicas and no vote, and is unregistered when it is"
-                    + " empty and stopped. To use it again, run 'barnabas node decommission " + id + " --undo'");
+                    + " is decommissioned: it gets no replicas, cannot vote, and is unregistered once it is empty"
+                    + " and stopped. To use it again, run 'barnabas node decommission " + id + " --undo'");
         }
     }
 
@@ -219,7 +219,7 @@ final class Membership {
                         (known, error) -> {
                             heartbeatsInFlight.decrementAndGet();
                             if (error != null) {
-                                complain("a heartbeat got no answer: " + Causes.message(error));
+                                complain("a heartbeat got no response: " + Causes.message(error));
                             } else if (!known && state == State.MEMBER && epoch == sentWith) {
                                 LOG.warn(
                                         "the metadata quorum does not know epoch {} of this node; registering again",
@@ -281,8 +281,7 @@ final class Membership {
                         () -> {
                             State before = state;
                             state = State.LEFT;
-                            NodeStartException stopped =
-                                    new NodeStartException("the node was stopped while it started");
+                            NodeStartException stopped = new NodeStartException("the node was stopped during startup");
                             reached.completeExceptionally(stopped);
                             joined.completeExceptionally(stopped);
                             return before == State.MEMBER
@@ -294,7 +293,9 @@ final class Membership {
                 .orTimeout(LEAVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((result, error) -> {
                     if (error != null) {
-                        LOG.info("could not tell the metadata quorum that this node stops: {}", Causes.message(error));
+                        LOG.info(
+                                "could not notify the metadata quorum that this node is stopping: {}",
+                                Causes.message(error));
                     }
                     return null;
                 });

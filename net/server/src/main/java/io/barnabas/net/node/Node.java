@@ -141,7 +141,10 @@ public final class Node implements AutoCloseable {
             if (stopper.join(STOP_TIMEOUT)) {
                 LOG.info("node {} stopped", config.nodeId());
             } else {
-                LOG.warn("node {} did not stop within {}; leaving the rest", config.nodeId(), STOP_TIMEOUT);
+                LOG.warn(
+                        "node {} did not stop within {}; skipping the remaining shutdown steps",
+                        config.nodeId(),
+                        STOP_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

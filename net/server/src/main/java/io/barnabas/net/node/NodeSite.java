@@ -50,7 +50,7 @@ final class NodeSite {
             LOG.info("console and metrics: {}://{}", tls.isPresent() ? "https" : "http", http.listener());
             return new NodeSite(Optional.of(bound), obstacle, stopSteps);
         } catch (IOException e) {
-            LOG.warn("no console and no metrics: {}; set http.listener to a free port", e.getMessage());
+            LOG.warn("the console and metrics are unavailable: {}; set http.listener to a free port", e.getMessage());
             return new NodeSite(Optional.empty(), obstacle, stopSteps);
         }
     }
@@ -79,7 +79,8 @@ final class NodeSite {
             stopSteps.add("the schema registry", bound::close);
             LOG.info("schema registry: {}://{}", tls.isPresent() ? "https" : "http", address);
         } catch (IOException e) {
-            LOG.warn("no port for the schema registry: {}; set schema.registry.listener to a free one", e.getMessage());
+            LOG.warn(
+                    "the schema registry has no port: {}; set schema.registry.listener to a free port", e.getMessage());
         }
     }
 

@@ -61,7 +61,7 @@ final class NodeStartup {
     /** Guarded by {@link #stopSteps}. */
     private boolean serving;
     /** Why the node does not serve yet, or no longer does; the HTTP listener tells it to visitors. */
-    private volatile String obstacle = "the node starts: it opens its data directories";
+    private volatile String obstacle = "the node is starting: opening its data directories";
 
     /** The node that is started, which its parts may have to stop. */
     interface Owner {
@@ -102,16 +102,16 @@ final class NodeStartup {
         NodeSite site = NodeSite.bind(config.http(), encrypted.first(), () -> obstacle, stopSteps);
         clients.watchCertificates(encrypted, control);
 
-        obstacle = "the node starts: it reads its metadata";
+        obstacle = "the node is starting: reading its metadata";
         MetadataQuorum quorum = cluster.openQuorum(directories.metadata(), recovery);
 
         SettingsWatch settings = new SettingsWatch(quorum, config);
         stopSteps.add("the dynamic settings", settings::close);
         settings.add(encrypted::configure);
-        obstacle = "the node starts: it reads its logs";
+        obstacle = "the node is starting: reading its logs";
         FileNeeds files = countFiles(directories);
         ReplicaLinks links = cluster.links(directories.metadata(), quorum, recovery);
-        LOG.info("lanes for partitions: {}", links.eventLoops().size());
+        LOG.info("partition threads (lanes): {}", links.eventLoops().size());
         PartitionHost host = cluster.openPartitions(directories, quorum, links);
 
         // Clients are sent here as soon as the node has registered, so everything that takes time comes before.
@@ -151,7 +151,7 @@ final class NodeStartup {
 
         Optional<String> moved = ChangedRaftAddress.of(config, quorum);
         moved.ifPresent(LOG::warn);
-        obstacle = "the node starts: " + moved.orElse("it waits for a majority of the metadata quorum");
+        obstacle = "the node is starting: " + moved.orElse("waiting for a majority of the metadata quorum");
         Membership member = cluster.membership(directories.metadata(), quorum, host, control, recovery);
         await(member.reach());
         links.answer(
@@ -170,7 +170,7 @@ final class NodeStartup {
         settings.refresh();
         boolean isRecovering = RecoveryState.of(quorum.image()).isUnfinished();
         if (isRecovering) {
-            obstacle = "the node starts: it waits until the recovery of the metadata quorum is finished";
+            obstacle = "the node is starting: waiting for the recovery of the metadata quorum to finish";
             cluster.startDuties(quorum, host, readiness, topics, control);
             RecoveryFinisher finisher = new RecoveryFinisher(broker, progress);
             stopSteps.add("the recovery", finisher::close);
@@ -227,7 +227,7 @@ final class NodeStartup {
                 cluster.cancelJoin();
             }
             stopSteps.begin();
-            obstacle = "the node stops";
+            obstacle = "the node is stopping";
         }
     }
 

@@ -126,16 +126,18 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
         long now = System.nanoTime();
         Call call = foreignCall;
         if (call != null && now - call.atNs() < CALL_COUNTS.toNanos()) {
-            return Optional.of("It founds no new cluster, because node " + call.node() + " of cluster "
-                    + call.clusterId() + " expects it at this address. If this node has lost its disk, empty its"
-                    + " directories and format them with 'barnabas quorum format --join'. To begin a new cluster,"
-                    + " stop the nodes of the old one, or choose another Raft address");
+            return Optional.of("This node does not create a new cluster, because node " + call.node() + " of cluster "
+                    + call.clusterId()
+                    + " expects it at this address. If this node has lost its disk, empty its directories and"
+                    + " format them with 'barnabas quorum format --join'. To create a new cluster, stop the nodes"
+                    + " of the old cluster, or choose another Raft address");
         }
         if (listensSinceNs == null) {
             listensSinceNs = now;
         }
         return listensFirst && now - listensSinceNs < LISTEN.toNanos()
-                ? Optional.of("It listens for members of an existing cluster before it founds a new one")
+                ? Optional.of(
+                        "This node is listening for members of an existing cluster before it creates a new cluster")
                 : Optional.empty();
     }
 
@@ -148,10 +150,11 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
 
     @Override
     public void foundedTwice(String node) {
-        inBackground(() -> stop.accept("this node has founded a new cluster, but node " + node
-                + " expects it in an older one with the same id. If this node had lost its disk, empty its data"
-                + " directories, format them again, and start it while the other nodes run; what it has stored since is"
-                + " lost then. To keep the new cluster instead, stop the nodes of the old one"));
+        inBackground(() -> stop.accept("this node has created a new cluster, but node " + node
+                + " expects it in an older cluster with the same id. If this node lost its disk, empty its"
+                + " data directories, format them again, and start it while the other nodes are running; this"
+                + " deletes everything that it has stored since. To keep the new cluster instead, stop the"
+                + " nodes of the old cluster"));
     }
 
     @Override
@@ -173,7 +176,7 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
                     foundingFile.write(id);
                 }
             } catch (IOException e) {
-                LOG.warn("the addresses of the other nodes were not stored: {}", e.toString());
+                LOG.warn("cannot store the addresses of the other nodes: {}", e.toString());
             }
         });
     }
@@ -195,17 +198,17 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
     }
 
     private String advice(String reason) {
-        return reason + ". This node is a copy, or its node.id is in use. To replace the other process, stop it, and"
-                + " format empty directories here. To run a copy of the whole cluster, list all its nodes with their"
-                + " new addresses in quorum.voters, and delete " + duplicateMark
-                + "; see 'Copies of nodes' in docs/operations.md";
+        return reason + ". This node is a clone of another node, or its node.id is already in use. To replace the"
+                + " other process, stop it, and format empty directories here. To run a clone of the whole"
+                + " cluster, list all its nodes with their new addresses in quorum.voters, and delete " + duplicateMark
+                + "; see docs/operate/recover/cloned-node.md";
     }
 
     private void inBackground(Runnable task) {
         try {
             writer.execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.debug("this node stops", e);
+            LOG.debug("this node is stopping", e);
         }
     }
 

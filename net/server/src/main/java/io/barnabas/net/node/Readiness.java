@@ -73,7 +73,7 @@ final class Readiness {
     /** Returns why the node is not ready; empty when it is. From any thread. */
     Optional<String> obstacle() {
         if (broker.isCutOff()) {
-            return Optional.of("this node knows no leader of the metadata quorum");
+            return Optional.of("this node does not know a leader of the metadata quorum");
         }
         Optional<NodeInfo> self = broker.quorum().image().node(broker.nodeId());
         if (self.isEmpty() || self.get().fenced()) {
@@ -89,7 +89,7 @@ final class Readiness {
     /** A node that only refuses producers stays ready: consumers, and the commands that make room, have to reach it. */
     private Optional<String> fullDisk() {
         return new LocalDisks(host).isAnyExhausted()
-                ? Optional.of("the disk of a log directory is full; 'barnabas status' says what to do")
+                ? Optional.of("the disk of a log directory is full; run 'barnabas status' for advice")
                 : Optional.empty();
     }
 }

@@ -199,7 +199,7 @@ final class Reconciler implements AutoCloseable {
             planSoon();
         }
         if (error != null) {
-            LOG.warn("{} failed and is tried again: {}", describe(action), error.toString());
+            LOG.warn("{} failed and will be retried: {}", describe(action), error.toString());
             if (failed.isEmpty()) {
                 runAfter(RETRY_AFTER, this::retry);
             }
@@ -235,7 +235,7 @@ final class Reconciler implements AutoCloseable {
         try {
             thread.schedule(() -> guarded(task), delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("closed; an image or a step came late", e);
+            LOG.debug("the reconciler is closed; ignoring a late metadata image or step", e);
         }
     }
 

@@ -32,7 +32,7 @@ final class StopSteps {
 
     synchronized void requireStarting() throws NodeStartException {
         if (begun) {
-            throw new NodeStartException("the node was stopped while it started");
+            throw new NodeStartException("the node was stopped during startup");
         }
     }
 

@@ -164,7 +164,8 @@ final class BatchLoader {
         recent.clear();
         scanned.clear();
         takeSearches()
-                .forEach(search -> search.result().completeExceptionally(new IllegalStateException("the node stops")));
+                .forEach(search ->
+                        search.result().completeExceptionally(new IllegalStateException("the node is stopping")));
     }
 
     private void round(GroupLog.Tail tail) throws InterruptedException {

@@ -194,7 +194,7 @@ public final class OffsetsView implements AutoCloseable {
     private synchronized BatchLoader loader() {
         if (loader == null || !loader.keepAlive()) {
             if (isClosed) {
-                throw new IllegalStateException("the node stops");
+                throw new IllegalStateException("the node is stopping");
             }
             loader = BatchLoader.start(log, limits);
         }

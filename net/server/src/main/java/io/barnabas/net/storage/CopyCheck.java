@@ -43,7 +43,7 @@ final class CopyCheck {
             ObjectStore.requireMarker(original);
         } catch (IOException e) {
             LOG.warn(
-                    "{} is not compared with {}: {}. 'barnabas status' names records that it lacks",
+                    "{} was not compared with {}: {}. 'barnabas status' reports any missing records",
                     to,
                     from,
                     e.getMessage());
@@ -74,7 +74,7 @@ final class CopyCheck {
             throw new IOException("it cannot be compared with " + from + ": " + Causes.message(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node stops");
+            throw new InterruptedIOException("the node is stopping");
         } finally {
             threads.shutdownNow();
         }

@@ -124,7 +124,7 @@ public final class DirectoryStore implements ObjectStore {
                 // Two writers may each have deleted the other's file.
                 LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(attempt * 10_000_000L));
             }
-            throw new IOException("too many writers replace " + file + " at once");
+            throw new IOException("too many writers are replacing " + file + " at the same time");
         });
     }
 
@@ -335,7 +335,7 @@ public final class DirectoryStore implements ObjectStore {
 
     private void requireRoot() throws IOException {
         if (!Files.isDirectory(root)) {
-            throw new IOException("there is no directory " + root + "; is it mounted?");
+            throw new IOException("the directory " + root + " does not exist; is it mounted?");
         }
     }
 
@@ -345,13 +345,13 @@ public final class DirectoryStore implements ObjectStore {
                     || name.equals(".")
                     || name.equals("..")
                     || TEMPORARY.matcher(name).matches()) {
-                throw new IOException("'" + key + "' is not the name of an object");
+                throw new IOException("'" + key + "' is not a valid object name");
             }
         }
         try {
             return root.resolve(key);
         } catch (InvalidPathException e) {
-            throw new IOException("'" + key + "' cannot be the name of a file here", e);
+            throw new IOException("'" + key + "' is not a valid file name on this system", e);
         }
     }
 

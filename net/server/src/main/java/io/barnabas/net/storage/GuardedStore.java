@@ -148,7 +148,7 @@ public final class GuardedStore implements ObjectStore {
     <T> T run(Duration time, Work<T> work) throws IOException {
         overdue.removeIf(thread -> !thread.isAlive());
         if (overdue.size() >= MAX_STUCK) {
-            throw new IOException("the store does not answer: " + overdue.size() + " earlier calls still hang");
+            throw new IOException("the store does not respond: " + overdue.size() + " earlier calls are still pending");
         }
         StreamGate gate = new StreamGate();
         FutureTask<T> task = new FutureTask<>(() -> work.run(gate));
@@ -158,7 +158,7 @@ public final class GuardedStore implements ObjectStore {
             return task.get(time.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             abandon(thread, gate);
-            throw new IOException("the store did not answer within " + time.toSeconds() + " s", e);
+            throw new IOException("the store did not respond within " + time.toSeconds() + " s", e);
         } catch (InterruptedException e) {
             abandon(thread, gate);
             Thread.currentThread().interrupt();

@@ -39,7 +39,7 @@ public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts 
         if (isAvailable()) {
             MetadataImage image = quorum.image();
             TopicInfo topic = StorageLayout.topicAt(image, directory)
-                    .orElseThrow(() -> new IOException("no topic is uploaded to " + directory + " any more"));
+                    .orElseThrow(() -> new IOException("no topic uploads to " + directory + " any longer"));
             propose(new MetadataCommand.ReportTieredLog(
                     topic.id(),
                     partition,
@@ -53,11 +53,12 @@ public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts 
     private void propose(MetadataCommand command) throws IOException {
         try {
             if (quorum.propose(command).join() instanceof CommandResult.Refused refused) {
-                throw new IOException("the metadata quorum refuses the log start offset: " + refused.message());
+                throw new IOException("the metadata quorum rejected the log start offset: " + refused.message());
             }
         } catch (CompletionException e) {
             throw new IOException(
-                    "the metadata quorum, which has the log start offset, does not answer: " + Causes.message(e), e);
+                    "the metadata quorum, which stores the log start offset, does not respond: " + Causes.message(e),
+                    e);
         }
     }
 }

@@ -53,14 +53,16 @@ final class S3Credentials implements AwsCredentialsProvider {
                             : SystemPropertyCredentialsProvider::create);
         }
         if (isSet(SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE)) {
-            return from("the login with the web identity of AWS_WEB_IDENTITY_TOKEN_FILE failed", webIdentity::getValue);
+            return from(
+                    "authentication with the web identity in AWS_WEB_IDENTITY_TOKEN_FILE failed",
+                    webIdentity::getValue);
         }
         if (profileHasLogin()) {
-            return from("the login with the AWS profile '" + profileName + "' failed", profile::getValue);
+            return from("authentication with the AWS profile '" + profileName + "' failed", profile::getValue);
         }
         if (isSet(SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI)
                 || isSet(SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_FULL_URI)) {
-            return from("the login with the container's role failed", container::getValue);
+            return from("authentication with the container's role failed", container::getValue);
         }
         return from(
                 "no credentials found; " + ADVICE + ". The AWS profile '" + profileName
@@ -78,7 +80,7 @@ final class S3Credentials implements AwsCredentialsProvider {
                     .map(Profile::properties)
                     .orElse(Map.of());
         } catch (RuntimeException e) {
-            throw new CredentialsException("the files of AWS profiles cannot be read: " + S3Errors.failure(e), e);
+            throw new CredentialsException("the AWS profile files cannot be read: " + S3Errors.failure(e), e);
         }
         if (hasAny(
                 settings,

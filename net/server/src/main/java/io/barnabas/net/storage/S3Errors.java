@@ -54,7 +54,7 @@ final class S3Errors {
             case "SignatureDoesNotMatch" -> "the secret key is wrong";
             case "ExpiredToken" -> "the credentials have expired";
             case "RequestTimeTooSkewed" -> "this machine's clock differs too much from the server's";
-            case "BadDigest" -> "the object was damaged on its way";
+            case "BadDigest" -> "the object was corrupted in transit";
             default -> "";
         };
         return words.isEmpty() ? withServerMessage(summary(e), e) : words + status(e);
@@ -70,7 +70,7 @@ final class S3Errors {
             case 404 -> "not found; is the endpoint an S3 server?";
             case 416 -> "the object is shorter than expected";
             case 429, 503 -> "the server is overloaded or unavailable";
-            case 501 -> "the server lacks a feature that is needed, such as conditional writes";
+            case 501 -> "the server does not support a required feature, such as conditional writes";
             default -> "the request failed";
         };
     }
@@ -93,13 +93,13 @@ final class S3Errors {
                 Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName()));
         return switch (e) {
             case CredentialsException _ -> Causes.message(e);
-            case AwsServiceException refusal -> withServerMessage("the request was refused", refusal);
+            case AwsServiceException refusal -> withServerMessage("the request was rejected", refusal);
             case NoSuchFileException _ -> "no such file: " + detail;
             case AccessDeniedException _ -> "no permission to read " + detail;
             case ConnectException _ -> "connection refused";
             case NoRouteToHostException _ -> "no route to the server";
             case UnknownHostException _ -> "unknown host " + detail;
-            case SocketTimeoutException _, ApiCallTimeoutException _ -> "the server does not answer";
+            case SocketTimeoutException _, ApiCallTimeoutException _ -> "the server does not respond";
             case SSLException _ -> "TLS failed: " + detail;
             default -> e.getCause() == null ? detail : failure(e.getCause());
         };

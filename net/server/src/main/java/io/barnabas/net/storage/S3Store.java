@@ -154,7 +154,7 @@ final class S3Store implements ObjectStore {
             long from = position + done.bytes;
             String sent = response.contentRange();
             if (length > 0 && !(sent == null ? from == 0 : sent.startsWith("bytes " + from + "-"))) {
-                throw new IOException("the server ignores the range that is asked of " + key);
+                throw new IOException("the server ignored the requested byte range of " + key);
             }
             Transfers.copy(key, body, length - done.bytes, done);
             return length;
@@ -248,7 +248,7 @@ final class S3Store implements ObjectStore {
 
     private static String version(@Nullable String eTag) throws IOException {
         if (eTag == null) {
-            throw new IOException("the answer has no ETag; is the endpoint an S3 server?");
+            throw new IOException("the response has no ETag; is the endpoint an S3 server?");
         }
         return eTag;
     }

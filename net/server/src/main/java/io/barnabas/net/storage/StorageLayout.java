@@ -111,12 +111,14 @@ public final class StorageLayout {
     public static Optional<String> validationError(
             MetadataImage image, Map<String, String> before, Map<String, String> after) {
         if (!isTiered(before) && isTiered(after) && url(image).isEmpty()) {
-            return Optional.of(
-                    "remote.storage.enable needs a bucket or a directory first: 'barnabas config set nodes storage.url=URL'");
+            return Optional.of("remote.storage.enable requires a bucket or a directory; first run 'barnabas config"
+                    + " set nodes storage.url=URL'");
         }
         if (isTiered(before) && !isTiered(after) && !TopicConfigs.REMOTE_DELETE_ON_DISABLE.in(after)) {
-            return Optional.of("switching remote.storage.enable off gives up the records that have left the disks: set"
-                    + " remote.log.delete.on.disable=true with it, or pause uploads by remote.log.copy.disable=true");
+            return Optional.of(
+                    "disabling remote.storage.enable deletes the records that exist only in remote storage: set"
+                            + " remote.log.delete.on.disable=true to confirm, or pause uploads with"
+                            + " remote.log.copy.disable=true instead");
         }
         return Optional.empty();
     }

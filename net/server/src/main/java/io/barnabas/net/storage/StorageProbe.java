@@ -68,7 +68,7 @@ public final class StorageProbe {
         store.read(object, 3, 7, range);
         require(
                 Arrays.equals(range.toByteArray(), Arrays.copyOfRange(FIRST, 3, 10)),
-                "the store returns other bytes than were written");
+                "the store returns different bytes from those that were written");
         require(
                 store.list("").stream().anyMatch(entry -> entry.name().equals(object) && entry.size() == FIRST.length),
                 "the store does not list an object that was just written");
@@ -90,17 +90,17 @@ public final class StorageProbe {
                         || !store.get(manifest)
                                 .map(ObjectStore.Versioned::version)
                                 .equals(version),
-                "the store refuses a write although its " + (version.isPresent() ? "If-Match" : "If-None-Match")
-                        + " condition holds, so manifests cannot be written");
+                "the store rejects a write although its " + (version.isPresent() ? "If-Match" : "If-None-Match")
+                        + " condition is met, so manifests cannot be written");
         Optional<String> read = versionOf(bytes);
-        require(written.isEmpty() || written.equals(read), "the store gives an object another ETag when it is read");
+        require(written.isEmpty() || written.equals(read), "the store returns a different ETag when an object is read");
         return read;
     }
 
     private Optional<String> versionOf(byte[] expected) throws IOException {
         Optional<ObjectStore.Versioned> found =
                 store.get(manifest).filter(stored -> stored.bytes().equals(ByteBuffer.wrap(expected)));
-        require(found.isPresent(), "the store does not return what the last conditional write has written");
+        require(found.isPresent(), "the store does not return the content of the last conditional write");
         return found.map(ObjectStore.Versioned::version);
     }
 

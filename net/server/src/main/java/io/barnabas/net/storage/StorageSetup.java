@@ -30,7 +30,7 @@ public final class StorageSetup {
             DateTimeFormatter.ofPattern("uuuuMMdd", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private static final String SCHEMAS_ADVICE =
-            ". Since a recovery, the schemas are read from there. To give them up, set"
+            ". After a recovery, the schemas are read from remote storage. To discard them, set"
                     + " remote.log.delete.on.disable=true for that topic";
 
     private StorageSetup() {}
@@ -58,7 +58,7 @@ public final class StorageSetup {
                 throw new IllegalArgumentException("topic '" + tiered.get() + "' has records at " + URL
                         + (tiered.get().equals(TopicNames.SCHEMAS)
                                 ? SCHEMAS_ADVICE
-                                : "; switch remote.storage.enable off for all topics first"));
+                                : "; disable remote.storage.enable for all topics first"));
             }
             return change;
         }
@@ -79,7 +79,7 @@ public final class StorageSetup {
                             .isPresent();
             if (id.isPresent() && tiered.isPresent() && !hasMarker) {
                 throw new IllegalArgumentException("topic '" + tiered.get()
-                        + "' has records in the remote storage, and " + url + " lacks them: copy the directory "
+                        + "' has records in remote storage that are missing from " + url + ": copy the directory "
                         + id.get() + "/ there first" + (tiered.get().equals(TopicNames.SCHEMAS) ? SCHEMAS_ADVICE : ""));
             }
             StorageProbe.check(url);
@@ -102,8 +102,8 @@ public final class StorageSetup {
 
     private static String movingAdvice(String topic) {
         return " (topic '" + topic
-                + "' has records in the remote storage, so the new place needs a copy of it; if it is"
-                + " gone for good, see 'When something fails' in docs/tiered-storage.md)";
+                + "' has records in remote storage, so the new location needs a copy of them; if the old"
+                + " location is permanently lost, see docs/operate/recover/remote-storage-unavailable.md)";
     }
 
     /** The upload of the schemas has no switch, so the setting that allows switching it off gives their objects up. */

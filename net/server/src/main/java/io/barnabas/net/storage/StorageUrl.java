@@ -57,7 +57,7 @@ public final class StorageUrl {
             return new StorageUrl(null, normalised(url));
         }
         Matcher parts = SCHEME.matcher(url);
-        require(parts.matches(), "a storage URL is " + FORMS + "; a plain path must be absolute");
+        require(parts.matches(), "a storage URL must be " + FORMS + "; a plain path must be absolute");
         String scheme = parts.group(1).toLowerCase(Locale.ROOT);
         return switch (scheme) {
             case "s3", "s3a" -> s3(parts.group(2));
@@ -67,9 +67,10 @@ public final class StorageUrl {
                         + " S3 API does not enforce If-Match on writes. To restore a backup that was copied there, use"
                         + " s3://BUCKET/PREFIX?endpoint=https://storage.googleapis.com");
             case "http", "https" ->
-                throw new IllegalArgumentException("the address of a server is the endpoint of an S3 URL:"
-                        + " s3://BUCKET/PREFIX?endpoint=" + scheme + "://HOST:PORT");
-            default -> throw new IllegalArgumentException("a storage URL is " + FORMS + ", not " + scheme + "://");
+                throw new IllegalArgumentException(
+                        "specify the server's address as the endpoint of an S3 URL: s3://BUCKET/PREFIX?endpoint="
+                                + scheme + "://HOST:PORT");
+            default -> throw new IllegalArgumentException("a storage URL must be " + FORMS + ", not " + scheme + "://");
         };
     }
 
@@ -113,7 +114,7 @@ public final class StorageUrl {
         try {
             return Path.of(path.isEmpty() ? "/" : path);
         } catch (InvalidPathException e) {
-            throw new IOException("the locale's character set cannot name " + path + ": set LC_ALL=C.UTF-8", e);
+            throw new IOException("the locale's character set cannot represent " + path + ": set LC_ALL=C.UTF-8", e);
         }
     }
 
@@ -121,13 +122,13 @@ public final class StorageUrl {
         String path = rest.replaceFirst("(?i)^//(localhost)?(?=/)", "");
         require(
                 !rest.startsWith("//") || !path.equals(rest),
-                "a file URL has three slashes and no host: file:///DIRECTORY");
-        require(!path.contains("?"), "a file URL has no parameters; write a ? in a name as %3F");
+                "a file URL must have three slashes and no host: file:///DIRECTORY");
+        require(!path.contains("?"), "a file URL cannot have parameters; write a ? in a name as %3F");
         return new StorageUrl(null, normalised(decoded(path)));
     }
 
     private static StorageUrl s3(String rest) {
-        require(rest.startsWith("//"), "an S3 URL has two slashes: s3://BUCKET/PREFIX");
+        require(rest.startsWith("//"), "an S3 URL must have two slashes: s3://BUCKET/PREFIX");
         String[] query = rest.substring(2).split("\\?", 2);
         String[] place = query[0].split("/", 2);
         String name = place[0];
@@ -135,9 +136,12 @@ public final class StorageUrl {
         require(!name.contains("@") && !(name.contains(":") && rest.contains("@")), NO_CREDENTIALS);
         require(
                 !name.contains(":"),
-                "an S3 URL begins with the bucket; a server is named so: s3://BUCKET/PREFIX?endpoint=http://HOST:PORT");
-        require(!name.isEmpty(), "the S3 URL names no bucket: s3://BUCKET/PREFIX");
-        require(BUCKET.matcher(name).matches(), "a bucket's name has 2 to 255 of a-z, 0-9, '.', '_' and '-'");
+                "an S3 URL must start with the bucket; specify the server as the endpoint:"
+                        + " s3://BUCKET/PREFIX?endpoint=http://HOST:PORT");
+        require(!name.isEmpty(), "the S3 URL has no bucket; expected s3://BUCKET/PREFIX");
+        require(
+                BUCKET.matcher(name).matches(),
+                "a bucket name must have 2 to 255 characters from a-z, 0-9, '.', '_' and '-'");
         Map<String, String> parameters = parameters(query.length > 1 ? query[1] : "");
         String endpoint = parameters.get("endpoint");
         String region = parameters.get("region");
@@ -156,10 +160,10 @@ public final class StorageUrl {
             String[] pair = parameter.split("=", 2);
             String name = pair[0].strip().toLowerCase(Locale.ROOT);
             require(!SECRET.matcher(name).find(), NO_CREDENTIALS);
-            require(pair.length == 2, "a parameter of an S3 URL is endpoint=URL or region=NAME");
+            require(pair.length == 2, "a parameter of an S3 URL must be endpoint=URL or region=NAME");
             require(
                     name.equals("endpoint") || name.equals("region"),
-                    "an S3 URL has the parameters endpoint and region, not " + name);
+                    "an S3 URL supports the parameters endpoint and region, not " + name);
             require(parameters.put(name, decoded(pair[1]).strip()) == null, "the S3 URL has " + name + " twice");
         }
         return parameters;

@@ -90,7 +90,7 @@ final class StreamGate {
         lock.lock();
         try {
             if (shut) {
-                throw new InterruptedIOException("the call was given up");
+                throw new InterruptedIOException("the call was abandoned");
             }
             return step.run();
         } finally {

@@ -35,7 +35,7 @@ final class Transfers {
         try (InputStream from = content.open()) {
             copy(key, from, content.size(), into);
             if (from.read() >= 0) {
-                throw new IOException(key + " has more than its " + content.size() + " bytes");
+                throw new IOException(key + " is larger than its expected " + content.size() + " bytes");
             }
         }
     }
@@ -54,7 +54,7 @@ final class Transfers {
     static void requireSmall(String key, long size) throws IOException {
         if (size > MAX_SMALL_OBJECT) {
             throw new IOException(
-                    key + " is larger than the " + (MAX_SMALL_OBJECT >> 20) + " MiB that are read at once");
+                    key + " is larger than the limit of " + (MAX_SMALL_OBJECT >> 20) + " MiB for a single read");
         }
     }
 

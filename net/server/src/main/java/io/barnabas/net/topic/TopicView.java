@@ -243,7 +243,7 @@ public final class TopicView<S> {
         while (!batches.bytes().hasRemaining() && batches.from() < batches.highWatermark()) {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new IOException(
-                        "the records from offset " + offset + " on are committed, but cannot be read yet");
+                        "the records from offset " + offset + " onward are committed, but cannot be read yet");
             }
             LockSupport.parkNanos(WRITE_POLL.toNanos());
             batches = reader.read(offset, CHUNK);

@@ -134,7 +134,7 @@ class CopyAttemptTest {
         assertThat(reason()).contains("ends at offset 1 there and at 3 here");
         elect(0, 5);
         serve(data(5, batch("b", 0, 1, 2, 3, 4)));
-        assertThat(reason()).contains("offset 0 is not the one");
+        assertThat(reason()).contains("offset 0 differs from the copied record");
         elect(4, 5);
 
         assertThat(problem()).contains(Kind.DIVERGED);

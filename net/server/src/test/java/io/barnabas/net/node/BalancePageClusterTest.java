@@ -84,11 +84,11 @@ class BalancePageClusterTest {
         assertRefused(get(2, PATH + "?plan=2"), 400, "plan");
         assertRefused(get(2, PATH + "/more"), 404, "there is nothing at");
         assertRefused(send(2, "DELETE", PATH, ""), 405, "GET and POST");
-        assertRefused(post("{"), 400, "cannot be read");
-        assertRefused(post("{}"), 400, "names no action");
+        assertRefused(post("{"), 400, "cannot parse");
+        assertRefused(post("{}"), 400, "specifies no action");
         assertRefused(post("{\"action\":\"shuffle\"}"), 400, "shuffle");
         assertRefused(post("{\"action\":\"decommission\",\"nodes\":[9]}"), 409, "there is no node 9");
-        assertRefused(post(replicationFactor(3)), 409, "needs as many nodes");
+        assertRefused(post(replicationFactor(3)), 409, "needs that many nodes");
 
         assertDescribed(json(post(replicationFactor(2))));
         await().atMost(TIMEOUT)
@@ -115,7 +115,8 @@ class BalancePageClusterTest {
     }
 
     private void theSettingOfADecommissionIsCheckedAsTheOrderIs() throws Exception {
-        assertThatThrownBy(() -> decommissionBySetting(false)).hasMessageContaining("every other node has a replica");
+        assertThatThrownBy(() -> decommissionBySetting(false))
+                .hasMessageContaining("every other node already has a replica");
         admin.deleteTopics(List.of("orders")).all().get();
         decommissionBySetting(true);
         assertThat(json(get(2, PATH + "?plan=1")).findValuesAsText("state"))

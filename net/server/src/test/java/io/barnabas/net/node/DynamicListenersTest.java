@@ -113,7 +113,7 @@ class DynamicListenersTest {
     void storesThatCannotServeAreRefused() {
         assertThatThrownBy(() -> alter(OpType.SET, STORE, "absent.pem")).hasMessageContaining("absent.pem");
         assertThatThrownBy(() -> alter(OpType.SET, STORE, store("expired", Duration.ofMinutes(-1))))
-                .hasMessageContaining("not valid now");
+                .hasMessageContaining("not currently valid");
         assertThatThrownBy(() -> alter(OpType.SET, STORE.replace("outer", "otuer"), "a.pem"))
                 .hasMessageContaining("it has OUTER, SSL");
     }

@@ -105,7 +105,7 @@ class LostMetadataTest {
             assertThatThrownBy(() -> Node.start(nodes.config(1)))
                     .isInstanceOf(NodeStartException.class)
                     .hasMessageStartingWith(vote + " is damaged")
-                    .hasMessageContaining("start this node again");
+                    .hasMessageContaining("restart this node");
         }
     }
 

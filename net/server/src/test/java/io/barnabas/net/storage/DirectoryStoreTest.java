@@ -98,7 +98,7 @@ class DirectoryStoreTest extends ObjectStoreContract {
     @Test
     void aKeyDoesNotLeaveTheRoot() {
         for (String key : List.of("../a", "/a", "a//b", "")) {
-            assertThatThrownBy(() -> put(key)).hasMessageContaining("not the name of an object");
+            assertThatThrownBy(() -> put(key)).hasMessageContaining("not a valid object name");
         }
     }
 

@@ -86,9 +86,9 @@ class GuardedStoreTest {
         GuardedStore store = hanging(new DirectoryStore(root), Duration.ofMillis(5));
 
         for (int i = 0; i < GuardedStore.MAX_STUCK; i++) {
-            assertThatThrownBy(() -> store.get("a")).hasMessageContaining("did not answer within");
+            assertThatThrownBy(() -> store.get("a")).hasMessageContaining("did not respond within");
         }
-        assertThatThrownBy(() -> store.get("a")).hasMessageContaining("32 earlier calls still hang");
+        assertThatThrownBy(() -> store.get("a")).hasMessageContaining("32 earlier calls are still pending");
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
 
         mounted.complete(null);
@@ -100,7 +100,7 @@ class GuardedStoreTest {
         Files.writeString(root.resolve("a"), "late");
         ByteArrayOutputStream into = new ByteArrayOutputStream();
         GuardedStore store = hanging(new DirectoryStore(root), Duration.ofMillis(5));
-        assertThatThrownBy(() -> store.read("a", 0, 4, into)).hasMessageContaining("did not answer within");
+        assertThatThrownBy(() -> store.read("a", 0, 4, into)).hasMessageContaining("did not respond within");
         await().until(() -> !threads.isEmpty());
 
         release();

@@ -162,7 +162,7 @@ class S3ConditionsTest {
         StorageUrl url = start(Dialect.REFUSES_ALL);
 
         assertThatThrownBy(() -> StorageProbe.check(url))
-                .hasMessageContaining("refuses a write although its If-Match condition holds");
+                .hasMessageContaining("rejects a write although its If-Match condition is met");
         assertThat(objects).isEmpty();
     }
 

@@ -161,7 +161,7 @@ class S3FaultsTest {
         answer(xml(200, "whole object"), xml(404, "<html>Not here</html>"), xml(200, "<html>Welcome</html>"));
 
         assertThatThrownBy(() -> store.read("key", 2, 3, OutputStream.nullOutputStream()))
-                .hasMessageContaining("ignores the range");
+                .hasMessageContaining("ignored the requested byte range");
         assertThatThrownBy(() -> store.get("key")).hasMessageContaining("is the endpoint an S3 server?");
         assertThatThrownBy(() -> store.list("")).hasMessageContaining("incomplete");
     }
@@ -170,7 +170,7 @@ class S3FaultsTest {
     void aHugeObjectIsNotReadIntoTheHeap() {
         answer("200 OK\r\nETag: \"1\"\r\nContent-Length: 3000000000\r\n\r\n");
 
-        assertThatThrownBy(() -> store.get("key")).hasMessageContaining("larger than the 64 MiB");
+        assertThatThrownBy(() -> store.get("key")).hasMessageContaining("larger than the limit of 64 MiB");
     }
 
     @Test
@@ -271,7 +271,7 @@ class S3FaultsTest {
                     s3.put("key", gate.around(content));
                     return content;
                 }))
-                .hasMessageContaining("did not answer within 2 s");
+                .hasMessageContaining("did not respond within 2 s");
 
         assertThat(sender.get().join(Duration.ofSeconds(10))).isTrue();
     }

@@ -49,7 +49,7 @@ class StorageUrlTest {
             s3://bucket/%FF                          | not UTF-8
             s3:///prefix                             | no bucket
             s3:/bucket                               | two slashes
-            s3://my bucket                           | bucket's name
+            s3://my bucket                           | bucket name
             s3://minio:9000/bucket                   | endpoint=http://HOST:PORT
             s3://bucket?endpoint=minio:9000          | http://HOST
             s3://bucket?endpoint=http://a:70000      | port

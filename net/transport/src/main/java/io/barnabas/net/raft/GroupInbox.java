@@ -159,7 +159,7 @@ final class GroupInbox {
                 pause = Math.min(2 * pause, LONGEST_PAUSE_MS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedIOException("this node stops");
+                throw new InterruptedIOException("this node is stopping");
             }
         }
     }

@@ -162,7 +162,7 @@ final class PeerLink {
         CompletableFuture<Frame> answer = new CompletableFuture<>();
         boolean taken = execute(() -> {
             if (opener.isClosed()) {
-                answer.completeExceptionally(new IOException("this node stops"));
+                answer.completeExceptionally(new IOException("this node is stopping"));
                 return;
             }
             long id = calls.add(answer, question);
@@ -183,7 +183,7 @@ final class PeerLink {
             }
         });
         if (!taken) {
-            answer.completeExceptionally(new IOException("this node stops"));
+            answer.completeExceptionally(new IOException("this node is stopping"));
         }
         return answer;
     }
@@ -208,7 +208,7 @@ final class PeerLink {
         execute(() -> {
             opener.close();
             dropConnection();
-            calls.failAll(new IOException("this node stops"));
+            calls.failAll(new IOException("this node is stopping"));
         });
     }
 

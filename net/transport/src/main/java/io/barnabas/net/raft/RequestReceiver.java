@@ -147,7 +147,7 @@ final class RequestReceiver {
                     loops.control()
                             .schedule(() -> answerOnceDurable(division, reply), FLUSH_POLL_MS, TimeUnit.MILLISECONDS);
                 } catch (RejectedExecutionException e) {
-                    LOG.debug("this node stops");
+                    LOG.debug("this node is stopping");
                 }
             }
         }

@@ -185,7 +185,7 @@ final class SnapshotSender {
             return reply;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("this node stops");
+            throw new InterruptedIOException("this node is stopping");
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         }

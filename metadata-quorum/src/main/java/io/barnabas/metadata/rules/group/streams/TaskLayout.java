@@ -96,7 +96,7 @@ public record TaskLayout(
         if (total > MAX_TASKS) {
             return blocked(
                     Code.INCORRECTLY_PARTITIONED_TOPICS,
-                    "The topics make " + total + " tasks; a group may have " + MAX_TASKS + ".");
+                    "The topics require " + total + " tasks, but a group may have at most " + MAX_TASKS + ".");
         }
         Map<String, InternalTopic> missing = new TreeMap<>();
         for (Map.Entry<String, InternalTopic> topic : internal.entrySet()) {

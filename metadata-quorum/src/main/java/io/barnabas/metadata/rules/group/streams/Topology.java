@@ -104,7 +104,7 @@ public record Topology(@Tag(1) int epoch, @Tag(2) Map<String, Subtopology> subto
         } else if (subtopologies.keySet().stream().anyMatch(id -> id.length() > MAX_ID_LENGTH)) {
             return Optional.of("a subtopology's id has more than " + MAX_ID_LENGTH + " characters");
         } else if (size() > MAX_SIZE) {
-            return Optional.of("its names and settings take more than " + MAX_SIZE + " bytes");
+            return Optional.of("its names and settings exceed " + MAX_SIZE + " bytes");
         }
         Map<String, Integer> counts = inputPartitions(topic -> 1, topic -> 0);
         for (Map.Entry<String, Subtopology> entry : subtopologies.entrySet()) {

@@ -29,7 +29,7 @@ import java.util.concurrent.RejectedExecutionException;
 final class TransactionVerifier {
 
     private static final TransactionResponse NODE_STOPS =
-            new TransactionResponse.Failed(GroupError.COORDINATOR_NOT_AVAILABLE, "the node stops");
+            new TransactionResponse.Failed(GroupError.COORDINATOR_NOT_AVAILABLE, "the node is stopping");
 
     private final Transactions coordinators;
     private final Map<Key, Gathered> unsent = new ConcurrentHashMap<>();

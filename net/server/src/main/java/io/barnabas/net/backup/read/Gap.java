@@ -12,7 +12,7 @@ public record Gap(long from, long to, boolean isLoss, String reason) {
     @Override
     public String toString() {
         if (to == UNKNOWN) {
-            return "any from offset " + from + " on: " + reason;
+            return "any records from offset " + from + " onward: " + reason;
         }
         return (to - from == 1 ? "offset " + from : "offsets " + from + " to " + (to - 1)) + ": " + reason;
     }

@@ -70,9 +70,9 @@ public final class PartitionBackup {
             return;
         }
         if (isRebuilt) {
-            lost(endOffset, reached, "the manifest is lost, and no object has them");
+            lost(endOffset, reached, "the manifest is lost, and no object contains these records");
         } else if (hasEnded && !manifest.stamp().isFinal() && isEarlier) {
-            gaps.put(endOffset, new Gap(endOffset, Gap.UNKNOWN, false, "the topic ended without a last upload"));
+            gaps.put(endOffset, new Gap(endOffset, Gap.UNKNOWN, false, "the topic ended without a final upload"));
         } else if (reached > endOffset) {
             gaps.put(endOffset, new Gap(endOffset, reached, false, "not uploaded"));
         }
@@ -80,7 +80,10 @@ public final class PartitionBackup {
 
     private void noteHoles(CheckedManifest checked) {
         if (checked.isLost()) {
-            lost(0, startOffset, "the manifest is lost, so it is not known whether they were deleted on purpose");
+            lost(
+                    0,
+                    startOffset,
+                    "the manifest is lost, so it is unknown whether these records were deleted intentionally");
         }
         for (OffsetRange hole : manifest.holes()) {
             checked.unreadable()
@@ -88,7 +91,7 @@ public final class PartitionBackup {
                             Math.max(segment.fromOffset(), hole.from()),
                             Math.min(segment.toOffset(), hole.to()),
                             reason));
-            lost(hole.from(), hole.to(), "no object has them");
+            lost(hole.from(), hole.to(), "no object contains these records");
         }
     }
 
@@ -230,7 +233,7 @@ public final class PartitionBackup {
                 Optional<RemoteSegment> segment = manifest.segmentAt(position);
                 if (segment.isEmpty()) {
                     List<RemoteSegment> later = manifest.from(position);
-                    skipLost(later.isEmpty() ? end : later.getFirst().fromOffset(), "no object has them");
+                    skipLost(later.isEmpty() ? end : later.getFirst().fromOffset(), "no object contains these records");
                     return;
                 }
                 try {

@@ -80,7 +80,7 @@ final class RetryingStore implements ObjectStore {
 
     private void requireSameStore() throws IOException {
         if (!identity.holdsFor(store)) {
-            throw new IOException("the cluster's " + MARKER + " is gone or has changed; is the directory mounted?");
+            throw new IOException("the cluster's " + MARKER + " is missing or has changed; is the directory mounted?");
         }
     }
 

@@ -57,7 +57,7 @@ public final class BackupFormat {
         private static final long serialVersionUID = 1L;
 
         NewerFormatException(int format) {
-            super("the backup has format " + format + " of a later release; restore it with that release");
+            super("the backup has format " + format + ", written by a later release; restore it with that release");
         }
     }
 
@@ -97,7 +97,7 @@ public final class BackupFormat {
                     ? lines.nextValue().path("backup").path("format").asInt()
                     : 0;
             if (format != VERSION) {
-                throw format > VERSION ? new NewerFormatException(format) : new IOException("it is no backup");
+                throw format > VERSION ? new NewerFormatException(format) : new IOException("it is not a backup");
             }
             for (long entries = 0; lines.hasNextValue(); entries++) {
                 Optional<BackupEntry> entry = entry(lines.nextValue());

@@ -78,10 +78,11 @@ final class DiskMoves {
                     obstacles.add(
                             reason,
                             Kind.NOTE,
-                            "On node " + host.id + ", " + volumes.get(from).directory() + " stays "
+                            "On node " + host.id + ", " + volumes.get(from).directory() + " remains "
                                     + Math.round(percent(volumes, used, from)) + " % full and " + target.directory()
                                     + " " + Math.round(percent(volumes, used, to))
-                                    + " %: its replicas are too large or too small, have moved lately, or were placed by hand");
+                                    + " %: the replicas are too large or too small to move, were moved recently,"
+                                    + " or were placed manually");
                 }
                 return;
             }

@@ -58,10 +58,11 @@ public final class Orders {
     public Accepted check(BalanceRequest order) throws RefusedOrderException {
         if (!image.has(FeatureLevels.Feature.BALANCING) && order.action() != BalanceRequest.Action.UNDO_DECOMMISSION) {
             throw new RefusedOrderException("the cluster is at feature level " + image.featureLevel()
-                    + ", and has no balancer yet; run 'barnabas upgrade finish' when all nodes run this release");
+                    + ", which has no balancer; run 'barnabas upgrade finish' when all nodes run this release");
         }
         return switch (order.action()) {
-            case STATUS, PLAN -> throw new IllegalArgumentException(order.action() + " is no order");
+            case STATUS, PLAN ->
+                throw new IllegalArgumentException(order.action() + " is not a valid balancer command");
             case APPLY -> rehearse(List.of(new MetadataCommand.RequestBalance(picture.nowMs(), true)));
             case STOP -> rehearse(List.of(new MetadataCommand.RequestBalance(picture.nowMs(), false)));
             case SET_REPLICATION_FACTOR -> setReplicationFactor(order);
@@ -100,7 +101,7 @@ public final class Orders {
 
     private Accepted decommission(List<Integer> nodes) throws RefusedOrderException {
         if (nodes.isEmpty()) {
-            throw new RefusedOrderException("no node is named");
+            throw new RefusedOrderException("no node was specified");
         }
         for (int node : nodes) {
             if (image.node(node).isEmpty()) {
@@ -127,14 +128,14 @@ public final class Orders {
         int factor = order.replicationFactor();
         if (factor < 1 || order.topics().isEmpty()) {
             throw new RefusedOrderException(
-                    factor < 1 ? "the replication factor must be at least 1" : "no topic is named");
+                    factor < 1 ? "the replication factor must be at least 1" : "no topic was specified");
         }
         Map<UUID, Integer> factors = new HashMap<>();
         boolean grows = false;
         for (String name : order.topics()) {
             TopicInfo topic = image.topic(name)
                     .orElseThrow(() -> new RefusedOrderException(
-                            "there is no topic '" + name + "'; 'barnabas topic list' shows all"));
+                            "there is no topic '" + name + "'; 'barnabas topic list' shows the topics"));
             requireEnoughForProducers(topic, factor);
             grows |= topic.partitions().stream()
                     .anyMatch(partition -> partition.wanted().size() < factor);
@@ -157,7 +158,7 @@ public final class Orders {
                 .anyMatch(partition -> partition.wanted().size() > factor);
         if (shrinks && factor < least) {
             throw new RefusedOrderException("topic '" + topic.name() + "' has min.insync.replicas=" + least
-                    + ", so producers could not write to " + Words.count(factor, "replica")
+                    + ", so producers could not write to it with only " + Words.count(factor, "replica")
                     + "; lower that setting first");
         }
     }
@@ -166,7 +167,7 @@ public final class Orders {
         List<NodeInfo> nodes = NodeOverrides.stayingNodes(image);
         if (factor > nodes.size()) {
             throw new RefusedOrderException(
-                    "replication factor " + factor + " needs as many nodes, but the cluster has " + nodes.size()
+                    "replication factor " + factor + " needs that many nodes, but the cluster has " + nodes.size()
                             + (nodes.size() < image.nodes().size() ? " that are not being decommissioned" : "")
                             + "; add nodes with 'barnabas start --join'");
         }
@@ -174,10 +175,10 @@ public final class Orders {
                 nodes.stream().flatMap(node -> node.rack().stream()).distinct().count();
         boolean allHaveRacks = nodes.stream().allMatch(node -> node.rack().isPresent());
         if (allHaveRacks && racks > 1 && racks < factor && !sharesRacks) {
-            throw new RefusedOrderException("replication factor " + factor
-                    + " needs as many racks, but the nodes are in "
-                    + racks + ": the loss of one rack could stop the partitions. Add a node in another rack, or accept"
-                    + " that with --share-racks");
+            throw new RefusedOrderException(
+                    "replication factor " + factor + " needs that many racks, but the nodes span only " + racks
+                            + ": the loss of one rack could take the partitions offline. Add a node in another rack, or"
+                            + " accept the risk with --share-racks");
         }
     }
 }

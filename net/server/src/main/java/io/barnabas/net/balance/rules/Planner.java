@@ -80,21 +80,21 @@ public final class Planner {
                 obstacles.add(
                         Reason.HEAL,
                         Kind.WAITING,
-                        "Node " + host.id + " is away. Unless it returns, its replicas are rebuilt on other nodes in "
+                        "Node " + host.id + " is down. Unless it returns, its replicas are rebuilt on other nodes in "
                                 + inWords(leftMs) + " (balance.heal.after.ms)");
             } else if (host.state == NodeState.DECOMMISSIONED && picture.image().isLive(host.id)) {
                 obstacles.add(
                         Reason.DECOMMISSION,
                         Kind.NOTE,
                         "Node " + host.id + " is being decommissioned. Stop it when 'barnabas node decommission "
-                                + host.id + "' says so, or keep it with --undo");
+                                + host.id + "' tells you to, or keep it with --undo");
             } else if (host.state == NodeState.LOST && !hasReplicas) {
                 obstacles.add(
                         Reason.HEAL,
                         Kind.NOTE,
                         "Node " + host.id
-                                + " is lost, and its replicas are not needed any more. If it is gone for good,"
-                                + " remove it with 'barnabas node decommission " + host.id + "'");
+                                + " is lost, and its replicas are no longer needed. If it will not return, remove"
+                                + " it with 'barnabas node decommission " + host.id + "'");
             }
         }
     }
@@ -105,15 +105,15 @@ public final class Planner {
             boolean isBehind = host.isOpen()
                     && picture.image().node(host.id).filter(NodeInfo::caughtUp).isEmpty();
             if (host.state == NodeState.AWAY || host.state == NodeState.SILENT || isBehind) {
-                return Optional.of("Balancing waits for node " + host.id + ", which "
+                return Optional.of("Balancing is waiting for node " + host.id + ", which "
                         + (isBehind
                                 ? "is catching up"
-                                : host.state == NodeState.AWAY ? "is away" : "does not report its disks"));
+                                : host.state == NodeState.AWAY ? "is down" : "does not report its disks"));
             }
         }
         long leftMs = picture.settings().intervalMs() - picture.stableMs();
         return leftMs > 0 && !picture.isRequested() && layout.open.size() > 1
-                ? Optional.of("Balancing begins in " + inWords(leftMs) + ", if no other node joins or restarts")
+                ? Optional.of("Balancing starts in " + inWords(leftMs) + ", if no other node joins or restarts")
                 : Optional.empty();
     }
 
@@ -140,14 +140,16 @@ public final class Planner {
         spreading.plan(goals);
         if (!movesLeaders && spreading.isUneven(Measure.LEADERS)) {
             obstacles.add(
-                    Reason.LEADERS, Kind.NOTE, "The leaders stay uneven, since auto.leader.rebalance.enable is false");
+                    Reason.LEADERS,
+                    Kind.NOTE,
+                    "Leadership remains unbalanced, because auto.leader.rebalance.enable is false");
         }
         if (trafficLeftMs > 0 && spreading.isUneven(Measure.TRAFFIC)) {
             obstacles.add(
                     Reason.TRAFFIC,
                     Kind.NOTE,
-                    "The traffic is uneven. It is measured for another " + inWords(trafficLeftMs)
-                            + " before partitions move for it (balance.traffic.window.ms)");
+                    "Traffic is unbalanced. The balancer measures it for another " + inWords(trafficLeftMs)
+                            + " before it moves partitions (balance.traffic.window.ms)");
         }
         if (picture.isRequested()) {
             returnLeaders();

@@ -99,7 +99,7 @@ final class Repairs {
             if (leaves(from)) {
                 Host to = destinations.choose(partition, from, 100);
                 if (to == null) {
-                    nowhere(partition, reasonFor(from), "cannot leave node " + from.id);
+                    nowhere(partition, reasonFor(from), "cannot be moved off node " + from.id);
                 } else {
                     layout.move(partition, from, to, reasonFor(from));
                 }
@@ -182,25 +182,24 @@ final class Repairs {
                     isBeyondRepair(partition) ? Kind.BLOCKED : Kind.WAITING,
                     partition,
                     "cannot move without a leader: "
-                            + (ids.isEmpty() ? "too many replicas have stopped" : "the nodes " + ids + " are down")
-                            + ". Start what is down, or see 'barnabas partition recover'");
+                            + (ids.isEmpty() ? "too many replicas have stopped" : "nodes " + ids + " are down")
+                            + ". Start the nodes that are down, or see 'barnabas partition recover'");
         } else if (partition.info.adding().stream().anyMatch(ids::contains)) {
             obstacles.add(
                     reason,
                     Kind.WAITING,
                     partition,
-                    "cannot move before an earlier move has ended, which waits for the nodes " + ids
-                            + ". Start them, or cancel it with 'barnabas partition move --cancel'");
+                    "cannot move until an earlier move finishes, which is waiting for nodes " + ids
+                            + ". Start them, or cancel that move with 'barnabas partition move --cancel'");
         } else if (wasGivenUp(partition)) {
             obstacles.add(
                     reason,
                     Kind.WAITING,
                     partition,
-                    "could not be moved: the new replica failed, its disk was full or its node was away. The move is"
-                            + " tried again within a minute");
+                    "could not be moved: the new replica failed, its disk was full, or its node was"
+                            + " down. The move is retried within a minute");
         } else {
-            obstacles.add(
-                    reason, Kind.WAITING, partition, "cannot move before an earlier change of the replicas has ended");
+            obstacles.add(reason, Kind.WAITING, partition, "cannot move until an earlier reassignment finishes");
         }
     }
 
@@ -218,20 +217,20 @@ final class Repairs {
                     reason,
                     Kind.BLOCKED,
                     partition,
-                    what + ": no other node has room. Add a node or a disk, or delete records");
+                    what + ": no other node has enough disk space. Add a node or a disk, or delete records");
         } else if (others.isEmpty()) {
             obstacles.add(
                     reason,
                     Kind.BLOCKED,
                     partition,
-                    what + ": every other node has a replica already. Add a node with 'barnabas start --join', or lower"
-                            + " the replication factor with 'barnabas topic alter --replication-factor'");
+                    what + ": every other node already has a replica. Add a node with 'barnabas start --join',"
+                            + " or lower the replication factor with 'barnabas topic alter --replication-factor'");
         } else {
             obstacles.add(
                     reason,
                     Kind.BLOCKED,
                     partition,
-                    what + ": the nodes without a replica are down, drained or do not answer ("
+                    what + ": the nodes without a replica are down, drained or unreachable ("
                             + Words.some(others.stream()
                                     .map(host -> "node " + host.id)
                                     .toList()) + ")");

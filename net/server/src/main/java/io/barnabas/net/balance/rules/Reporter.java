@@ -82,7 +82,7 @@ public final class Reporter {
                 .map(reason -> new Plan.Obstacle(
                         Move.Reason.DECOMMISSION,
                         Plan.Obstacle.Kind.WAITING,
-                        "A decommissioned node keeps its vote: " + reason));
+                        "A decommissioned node is still a voter: " + reason));
         return Stream.concat(plan.obstacles().stream(), ofVotes.stream())
                 .map(one -> new BalanceReport.Obstacle(goalOf(one.goal()), one.kind(), one.text()))
                 .toList();

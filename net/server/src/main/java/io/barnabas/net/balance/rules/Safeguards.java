@@ -52,12 +52,13 @@ final class Safeguards {
             obstacles.add(
                     Reason.DISK_FULL,
                     Kind.BLOCKED,
-                    "The disks of node " + host.id + " stay " + Math.round(host.percentAfterwards()) + " % full, and "
+                    "The disks of node " + host.id + " remain " + Math.round(host.percentAfterwards()) + " % full, and "
                             + (isAnyMovable
-                                    ? "no node that may take its replicas has room for them ("
+                                    ? "no eligible node has enough disk space for its replicas ("
                                             + Words.size(Math.round(host.load(Measure.BYTES)))
                                             + "). Add a node or a disk, or delete records"
-                                    : "its partitions were placed by hand, are moving, or have replicas out of sync"));
+                                    : "its partitions were placed manually, are moving, or have replicas"
+                                            + " out of sync"));
         }
     }
 
@@ -89,9 +90,9 @@ final class Safeguards {
                     partition,
                     "cannot be spread over more racks: "
                             + (partition.allows(Freedom.FITTED)
-                                    ? "no node there has room"
+                                    ? "no node in those racks has enough disk space"
                                     : partition.freedom == Freedom.HELD
-                                            ? "the replicas were placed by hand (balance.manual.hold.ms)"
+                                            ? "the replicas were placed manually (balance.manual.hold.ms)"
                                             : "replicas are moving or out of sync"));
         }
     }

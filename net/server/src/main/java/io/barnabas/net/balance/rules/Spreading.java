@@ -190,7 +190,7 @@ final class Spreading {
                                 ? Kind.BLOCKED
                                 : one.hindrance() == Hindrance.UNSETTLED ? Kind.WAITING : Kind.NOTE,
                         describe(one)
-                                + (outside.size() > 1 ? ". " + outside.size() + " nodes are uneven in this" : "")));
+                                + (outside.size() > 1 ? ". " + outside.size() + " nodes have this imbalance" : "")));
     }
 
     /** Whether a node that could take its share of replicas has room for none. */
@@ -212,17 +212,18 @@ final class Spreading {
             case RACKS -> "a move from node " + from.id + " to node " + to.id + " would put two replicas into one rack";
             case NO_GAIN ->
                 "no move from node " + from.id + " to node " + to.id
-                        + " makes the cluster more even. More and smaller partitions would help";
-            case RESTING -> "partitions of node " + from.id + " have moved lately (balance.traffic.window.ms)";
+                        + " improves the balance. More and smaller partitions would help";
+            case RESTING -> "partitions of node " + from.id + " were moved recently (balance.traffic.window.ms)";
             case NO_ROOM ->
-                "node " + to.id + " has no room: its disks would be more than "
+                "node " + to.id + " does not have enough disk space: its disks would be more than "
                         + (layout.picture.settings().diskMaxPercent() - Host.MARGIN_PERCENT)
                         + " % full (balance.disk.max.percent)";
-            case HELD -> "partitions of node " + from.id + " were placed by hand (balance.manual.hold.ms)";
+            case HELD -> "partitions of node " + from.id + " were placed manually (balance.manual.hold.ms)";
             case UNSETTLED -> "partitions of node " + from.id + " are moving, or have replicas out of sync";
         };
-        return "Node " + host.id + " keeps " + inWords(scale.measure, host.load(scale.measure)) + " where "
-                + inWords(scale.measure, scale.mean * scale.weight(host)) + " would be even: " + cause;
+        return "Node " + host.id + " keeps " + inWords(scale.measure, host.load(scale.measure))
+                + ", although its balanced share is " + inWords(scale.measure, scale.mean * scale.weight(host)) + ": "
+                + cause;
     }
 
     private static String inWords(Measure measure, double load) {

@@ -68,9 +68,9 @@ public final class VoterRule {
         long live = remaining.stream().filter(picture.image()::isLive).count();
         return remaining.size() == voters.size() || 2 * live > remaining.size() || !rule.candidates.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "the metadata quorum would have no majority of live voters, and no other node can get a vote."
-                                + " Start the nodes that are down, or add one with 'barnabas start --join'");
+                : Optional.of("the metadata quorum would have no majority of live voters, and no other node"
+                        + " can become a voter. Start the nodes that are down, or add a node with"
+                        + " 'barnabas start --join'");
     }
 
     private boolean leaves(int node) {

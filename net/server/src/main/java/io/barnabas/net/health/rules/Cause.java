@@ -4,17 +4,17 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
 /** The reason why a partition is not online. The order is that of the findings. */
 public enum Cause {
-    NODES_DOWN("too many of the replicas are on nodes that are down"),
+    NODES_DOWN("too many replicas are on nodes that are down"),
     DISK_FULL("replicas have stopped for lack of disk space"),
-    REPLICAS_STOPPED("too many of the replicas have stopped, because their files are damaged or missing"),
-    REPLICAS_LOST("too many of the replicas were lost with their disks"),
-    MIN_INSYNC_REPLICAS("fewer replicas work than min.insync.replicas requires"),
-    STALLED("the leader has committed none of the waiting records for 10 s"),
-    UPLOAD_BACKLOG("producers are refused until more is uploaded to the remote storage"),
-    NO_LEADER("enough replicas exist, but no leader reaches a majority of them"),
+    REPLICAS_STOPPED("too many replicas have stopped because their files are damaged or missing"),
+    REPLICAS_LOST("too many replicas were lost with their disks"),
+    MIN_INSYNC_REPLICAS("fewer replicas are available than min.insync.replicas requires"),
+    STALLED("the leader has not committed any pending record for 10 s"),
+    UPLOAD_BACKLOG("writes are rejected until uploads to remote storage catch up"),
+    NO_LEADER("enough replicas exist, but no leader can reach a majority of them"),
     @JsonEnumDefaultValue
-    NO_ANSWER("nodes with replicas do not answer"),
-    NONE("a leader can commit");
+    NO_ANSWER("nodes that host replicas do not respond"),
+    NONE("the leader can commit records");
 
     private final String description;
 

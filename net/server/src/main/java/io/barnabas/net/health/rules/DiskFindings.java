@@ -48,7 +48,7 @@ final class DiskFindings {
                     Severity.DEGRADED,
                     Kind.DIRECTORY_OFFLINE,
                     "The log directory " + disk.path() + " of node " + node + " is offline.",
-                    "The node's log says why. Mount or repair the disk, then restart the node",
+                    "Check the node's log for the cause. Mount or repair the disk, then restart the node",
                     List.of(node),
                     List.of()));
         }
@@ -63,7 +63,7 @@ final class DiskFindings {
                     Severity.WARNING,
                     Kind.DISK_NEARLY_FULL,
                     describe("is nearly full") + ".",
-                    "Make room before producers are refused" + remedies(),
+                    "Free disk space before writes are rejected" + remedies(),
                     List.of(node),
                     List.of()));
         }
@@ -79,26 +79,26 @@ final class DiskFindings {
                 .map(DiskFindings::name)
                 .sorted()
                 .toList();
-        StringBuilder text = new StringBuilder(describe(disk.isFull() ? "is full" : "has been full"));
+        StringBuilder text = new StringBuilder(describe(disk.isFull() ? "is full" : "was full"));
         if (!refusing.isEmpty()) {
-            text.append(". Producers are refused by " + Words.some(refusing) + "; reads and deletions go on");
+            text.append(". Writes to " + Words.some(refusing) + " are rejected; reads and deletions still work");
         }
         if (disk.refusesProducers() && disk.stage() == SpaceStage.EXHAUSTED) {
-            text.append(". Half of its reserve is used, so its followers wait too");
+            text.append(". Half of the disk's reserve is used, so replication to its followers is paused too");
         }
         if (!stopped.isEmpty()) {
-            text.append(". Replicas that have stopped: " + Words.some(names) + "; the first with \""
+            text.append(". Stopped replicas: " + Words.some(names) + "; the first error is \""
                     + stopped.getFirst().getValue().failure().orElseThrow() + "\"");
         }
-        String advice = (disk.isFull() ? "Make room" : "If there is still too little room")
+        String advice = (disk.isFull() ? "Free disk space" : "If disk space is still low")
                 + remedies()
                 + (disk.refusesProducers()
-                        ? ". Writes resume by themselves when " + Words.size(disk.resumeBytes()) + " are free"
+                        ? ". Writes resume automatically when " + Words.size(disk.resumeBytes()) + " are free"
                         : "")
                 + (stopped.isEmpty()
                         ? ""
-                        : ". The replicas continue with their records; if they have not a minute later, restart node "
-                                + node);
+                        : ". The stopped replicas restart with their records; if they are still stopped"
+                                + " after a minute, restart node " + node);
         return new Finding(
                 refusing.isEmpty() ? Severity.DEGRADED : Severity.ERROR,
                 Kind.DISK_FULL,
@@ -140,7 +140,7 @@ final class DiskFindings {
         if (!largest.isEmpty()) {
             text.append(largest.stream()
                     .map(topic -> topic.getKey() + " (" + Words.size(topic.getValue()) + ")")
-                    .collect(Collectors.joining(", ", ". Its largest topics: ", "")));
+                    .collect(Collectors.joining(", ", ". Largest topics: ", "")));
         }
         return text.toString();
     }
@@ -158,9 +158,9 @@ final class DiskFindings {
                 .map(Map.Entry::getKey)
                 .filter(name -> seen.layout().topics().stream()
                         .anyMatch(topic -> topic.name().equals(name) && topic.expires()))
-                .map(name -> ". Only if the older records of " + name
-                        + " are not needed, delete them on all nodes with a"
-                        + " shorter retention, such as 'barnabas config set topic:" + name + " retention.ms=1d'")
+                .map(name -> ". If you no longer need the older records of " + name
+                        + ", you can delete them on all nodes by lowering the retention, for example with"
+                        + " 'barnabas config set topic:" + name + " retention.ms=1d'")
                 .findFirst()
                 .orElse("");
     }

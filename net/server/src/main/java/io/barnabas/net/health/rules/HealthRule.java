@@ -17,7 +17,7 @@ public final class HealthRule {
 
     /** The advice for a cluster without a majority of its voters. */
     public static final String LOST_QUORUM_ADVICE =
-            "If their disks are lost, see 'When the metadata quorum is lost' in docs/operations.md";
+            "If their disks are lost, see docs/operate/recover/majority-lost.md";
 
     private HealthRule() {}
 
@@ -75,8 +75,8 @@ public final class HealthRule {
         return new Finding(
                 Severity.ERROR,
                 Kind.NO_QUORUM,
-                "The node that was asked knows no leader of the metadata quorum: topics and groups cannot change, and this"
-                        + " report may be out of date.",
+                "The metadata quorum has no leader, according to the node that answered: topics and"
+                        + " groups cannot be changed, and this report may be out of date.",
                 "Start the voters that are down, and check the network between the nodes. " + LOST_QUORUM_ADVICE,
                 unanswered,
                 List.of());
@@ -88,10 +88,10 @@ public final class HealthRule {
             findings.add(new Finding(
                     Severity.DEGRADED,
                     Kind.NODE_DOWN,
-                    (down.size() == 1 ? "1 node is" : down.size() + " nodes are") + " away: fenced "
-                            + Wording.nodes(down) + ".",
-                    "Start what is down; if a node has ended by itself, its log says why. To remove a node for good, use"
-                            + " 'barnabas node decommission'",
+                    (down.size() == 1 ? "1 node is" : down.size() + " nodes are") + " down or unreachable: "
+                            + Wording.nodes(down) + " (fenced).",
+                    "Start the nodes that are down. If a node stopped unexpectedly, check its log. To"
+                            + " remove a node permanently, use 'barnabas node decommission'",
                     down,
                     List.of()));
         }
@@ -99,8 +99,8 @@ public final class HealthRule {
             findings.add(new Finding(
                     Severity.DEGRADED,
                     Kind.NODE_SILENT,
-                    "No answer from " + Wording.nodes(silent) + ", so the state of the replicas there is unknown.",
-                    "Check that the process runs and that the other nodes can reach it",
+                    "No response from " + Wording.nodes(silent) + ", so the state of the replicas there is unknown.",
+                    "Check that the node is running and that the other nodes can reach it",
                     silent,
                     List.of()));
         }
@@ -124,9 +124,9 @@ public final class HealthRule {
                 Severity.ERROR,
                 Kind.RESTORE_UNFINISHED,
                 "The restore of " + topics.size() + (topics.size() == 1 ? " topic" : " topics")
-                        + " is not finished, such as " + topics.getFirst().name()
-                        + ": records are missing, and clients cannot write.",
-                "If 'barnabas restore' does not run any more, repeat it (" + options + ")",
+                        + " is not finished (for example, " + topics.getFirst().name()
+                        + "): records are missing, and clients cannot write.",
+                "If 'barnabas restore' is no longer running, run it again (" + options + ")",
                 List.of(),
                 topics.stream()
                         .flatMap(topic ->

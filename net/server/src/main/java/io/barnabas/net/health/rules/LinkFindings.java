@@ -29,8 +29,8 @@ public final class LinkFindings {
                 Stream.of(Finding.of(
                         Severity.WARNING,
                         Kind.LINK_BEHIND,
-                        "Link " + link.name() + " is not current: " + LinkWords.behind(link) + "; groups "
-                                + LinkWords.age(link.ageMs().get("groups")) + "; topics "
+                        "Link " + link.name() + " is lagging: " + LinkWords.behind(link) + "; groups synced "
+                                + LinkWords.age(link.ageMs().get("groups")) + "; topics synced "
                                 + LinkWords.age(link.ageMs().get("topics")) + ".",
                         details(link)));
         };
@@ -58,11 +58,11 @@ public final class LinkFindings {
                         Severity.WARNING,
                         Kind.LINK_STOPPED,
                         "Link " + link.name() + " is paused: " + LinkWords.behind(link) + ".",
-                        "Continue it with 'barnabas link resume " + link.name() + "'")
+                        "Resume it with 'barnabas link resume " + link.name() + "'")
                 : Finding.of(
                         Severity.WARNING,
                         Kind.LINK_STOPPED,
-                        "Link " + link.name() + " does not mirror now.",
+                        "Link " + link.name() + " is not mirroring.",
                         details(link));
     }
 

@@ -57,23 +57,25 @@ final class PartitionFindings {
     private static String advice(Cause cause, List<PartitionHealth> affected, String nodes) {
         String first = affected.getFirst().name();
         String recover = "'barnabas partition recover " + (affected.size() == 1 ? first : "--all")
-                + "' continues with the records that are left; it says what is lost, and asks first";
+                + "' recovers from the remaining records; it shows what would be lost and asks for confirmation";
         String describe = "'barnabas partition describe " + first + "' shows the replicas";
         return switch (cause) {
-            case NODES_DOWN -> "Start " + nodes + ". If a node is lost for good, see docs/troubleshooting.md";
-            case DISK_FULL -> "No records are lost: make room on " + nodes;
+            case NODES_DOWN ->
+                "Start " + nodes + ". If a node is permanently lost, see docs/operate/recover/partition-offline.md";
+            case DISK_FULL -> "No records are lost. Free disk space on " + nodes;
             case REPLICAS_STOPPED ->
-                "If the files can be put back, or a disk is only not mounted, do that and restart the node. Otherwise "
+                "If you can restore the files or mount the missing disk, do so and restart the node." + " Otherwise "
                         + recover;
             case REPLICAS_LOST -> recover;
             case MIN_INSYNC_REPLICAS ->
-                "Producers with acks=all are refused until enough replicas are in sync. Start the nodes that are down and"
-                        + " repair the replicas that have stopped; " + describe;
+                "Writes with acks=all are rejected until enough replicas are in sync. Start the nodes"
+                        + " that are down and repair the stopped replicas; " + describe;
             case STALLED -> "Check the disks of " + nodes + " and the network between them; " + describe;
             case UPLOAD_BACKLOG -> "Writes resume when the uploads have caught up";
             case NO_LEADER ->
-                "An election usually ends this within seconds. If it lasts, check the logs of " + nodes
-                        + " and the network between them. A tiered partition that was recovered first needs the remote storage";
+                "A leader election usually resolves this within seconds. If it persists, check the logs of " + nodes
+                        + " and the network between them. A recovered tiered partition also needs access to remote"
+                        + " storage";
             case NO_ANSWER, NONE -> "Check " + nodes;
         };
     }
@@ -102,8 +104,8 @@ final class PartitionFindings {
             findings.add(new Finding(
                     Severity.DEGRADED,
                     Kind.REPLICA_STOPPED,
-                    "More replicas have stopped: " + rest.size() + ".",
-                    "'barnabas status --output json' names all their partitions",
+                    "Stopped replicas not listed above: " + rest.size() + ".",
+                    "'barnabas status --output json' lists all affected partitions",
                     rest.stream()
                             .map(one -> one.replica().node())
                             .distinct()
@@ -129,9 +131,9 @@ final class PartitionFindings {
                 Severity.DEGRADED,
                 Kind.REPLICA_STOPPED,
                 names.size() + " replicas have stopped on node " + node + " (" + Words.some(names) + ")"
-                        + (failure == null ? "" : "; the first: " + failure) + ".",
+                        + (failure == null ? "" : "; the first error: " + failure) + ".",
                 stopped.stream().anyMatch(one -> canRepair(one.partition()))
-                        ? "'barnabas partition repair --all --node " + node + "' fetches them from the other nodes"
+                        ? "'barnabas partition repair --all --node " + node + "' rebuilds them from the other nodes"
                         : "",
                 List.of(node),
                 names);
@@ -141,11 +143,11 @@ final class PartitionFindings {
         return new Finding(
                 Severity.DEGRADED,
                 Kind.REPLICA_STOPPED,
-                partition.name() + " has stopped on node " + replica.node()
+                "The replica of " + partition.name() + " has stopped on node " + replica.node()
                         + (replica.failure() == null ? "" : ": " + replica.failure()) + ".",
                 canRepair(partition)
                         ? "'barnabas partition repair " + partition.name() + " --node " + replica.node()
-                                + "' fetches it from the other nodes"
+                                + "' rebuilds it from the other nodes"
                         : "",
                 List.of(replica.node()),
                 List.of(partition.name()));
@@ -170,7 +172,8 @@ final class PartitionFindings {
                 Kind.UNDER_REPLICATED,
                 Wording.partitionsAre(names.size()) + " under-replicated (" + Words.some(names) + "): replicas on "
                         + Wording.nodes(behind) + " are not in sync.",
-                "Replicas that have not stopped catch up by themselves while their nodes run",
+                "Replicas catch up automatically while their nodes are running, unless they have stopped"
+                        + " with an error",
                 behind,
                 names));
     }

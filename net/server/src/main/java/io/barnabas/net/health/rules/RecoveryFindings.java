@@ -21,11 +21,12 @@ public final class RecoveryFindings {
                         Severity.WARNING,
                         Finding.Kind.SHUT_OUT_NODE,
                         "Node " + node.getKey()
-                                + " came back with data from before the recovery of the metadata quorum, and"
-                                + " was refused at "
+                                + " started with data from before the recovery of the metadata quorum, and was"
+                                + " rejected at "
                                 + Instant.ofEpochMilli(node.getValue()).truncatedTo(ChronoUnit.SECONDS)
                                 + ". Until then it may have served clients as a second cluster.",
-                        "Make sure that it has stopped, and check whether clients wrote to it. This is shown for a day",
+                        "Make sure that the node has stopped, and check whether clients wrote to it."
+                                + " This finding is shown for one day",
                         List.of(node.getKey()),
                         List.of()))
                 .toList();

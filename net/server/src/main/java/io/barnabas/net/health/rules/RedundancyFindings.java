@@ -45,13 +45,13 @@ final class RedundancyFindings {
                 .map(node -> "'barnabas quorum add-voter " + node + "'")
                 .collect(Collectors.joining(" and "));
         String advice = switch (layout.balancing()) {
-            case UNAVAILABLE -> "Make it three with " + commands;
+            case UNAVAILABLE -> "Increase the number of voters to three with " + commands;
             case ON_REQUEST ->
                 "Let the cluster keep three voters and replace lost replicas with 'barnabas config set nodes"
                         + " balance.mode=heal', or only add voters with " + commands;
             case HEALING ->
-                "The cluster adds voters by itself when all nodes are live and have caught up. If it does not, check"
-                        + " whether nodes are drained, and the settings balance.voters and node.may.vote";
+                "The cluster adds voters automatically when all nodes are live and have caught up. If it"
+                        + " does not, check for drained nodes, and check the settings balance.voters and node.may.vote";
         };
         return Optional.of(new Finding(
                 Severity.WARNING,
@@ -80,7 +80,7 @@ final class RedundancyFindings {
                 Kind.INTERNAL_TOPIC_UNREPLICATED,
                 "The internal partition " + name + " has a single replica, on " + Wording.nodes(holder)
                         + ": if that disk fails, all schemas are lost.",
-                "Give it three with "
+                "Increase its replicas to three with "
                         + (hasBalancer() ? alterCommand(topic, REDUNDANT) : moveCommand(topic, partition, REDUNDANT)),
                 holder,
                 List.of(name));
@@ -110,7 +110,8 @@ final class RedundancyFindings {
         return Optional.of(new Finding(
                 Severity.WARNING,
                 Kind.RECOVERED_UNREPLICATED,
-                Wording.partitionsAre(names.size()) + " on a single disk since a recovery: " + Words.some(names) + ".",
+                Wording.partitionsAre(names.size()) + " left with a single replica after a recovery: "
+                        + Words.some(names) + ".",
                 layout.nodes().size() == 1
                         ? "Add nodes with 'barnabas start --join'"
                         : "Add replicas with " + Words.some(commands),

@@ -25,7 +25,7 @@ final class ScheduleFindings {
                                 Severity.WARNING,
                                 Finding.Kind.DELIVERY_OVERDUE,
                                 overdue(topic, condition),
-                                "They are delivered when the cause is gone. See 'barnabas delayed list " + topic
+                                "Delivery resumes when the cause is fixed. See 'barnabas delayed list " + topic
                                         + "' and the log of node " + node,
                                 List.of(node),
                                 List.of(name + ":0")));
@@ -34,10 +34,11 @@ final class ScheduleFindings {
                         findings.add(new Finding(
                                 Severity.WARNING,
                                 Finding.Kind.DELIVERY_REFUSED,
-                                "Topic " + topic + " has refused "
+                                "Topic " + topic + " has rejected "
                                         + Words.count(condition.refused(), "scheduled record") + ".",
                                 "'barnabas delayed list " + topic
-                                        + "' shows why. Change the topic's settings, or cancel the records; until then they are tried again",
+                                        + "' shows the reason. Delivery is retried until you change the topic's"
+                                        + " settings or cancel the records",
                                 List.of(node),
                                 List.of(name + ":0")));
                     }

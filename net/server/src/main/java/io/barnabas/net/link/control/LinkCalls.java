@@ -30,7 +30,9 @@ public final class LinkCalls {
         return image.links()
                 .named(name)
                 .orElseThrow(() -> LinkException.refused("there is no link '" + name + "'; this cluster has "
-                        + (names.isEmpty() ? "none. A link is on the standby, not on its source" : Words.some(names))));
+                        + (names.isEmpty()
+                                ? "none. Links are defined on the standby cluster, not on the source"
+                                : Words.some(names))));
     }
 
     /** Proposes a command, waits until this node has applied it, and returns the image. */
@@ -41,7 +43,7 @@ public final class LinkCalls {
                     .propose(FencedPlacement.complete(broker.quorum().image(), command))
                     .join();
         } catch (CompletionException e) {
-            throw LinkException.unavailable("the metadata quorum does not answer: " + Causes.message(e));
+            throw LinkException.unavailable("the metadata quorum does not respond: " + Causes.message(e));
         }
         if (result instanceof CommandResult.Refused(Refusal reason, String message)) {
             throw reason == Refusal.STALE_LINK_EPOCH
@@ -64,10 +66,10 @@ public final class LinkCalls {
                 .thenApplyAsync(
                         response -> LinkMessages.answerIn(response)
                                 .orElseGet(() -> LinkAnswer.failed(LinkException.refused("node " + node.id()
-                                        + " runs a release without links; upgrade it, and then run 'barnabas upgrade"
-                                        + " finish'"))),
+                                        + " runs a release that does not support links; upgrade it, and then run"
+                                        + " 'barnabas upgrade finish'"))),
                         Thread::startVirtualThread)
-                .exceptionally(error -> LinkAnswer.failed(
-                        LinkException.unavailable("node " + node.id() + " does not answer: " + Causes.message(error))));
+                .exceptionally(error -> LinkAnswer.failed(LinkException.unavailable(
+                        "node " + node.id() + " does not respond: " + Causes.message(error))));
     }
 }

@@ -64,7 +64,7 @@ public final class LinkControl {
             return change(apply(image, update, spec), name, checked, Selected.UNCHANGED, List.of());
         }
         if (link.state() == Link.State.REVERSING) {
-            throw LinkException.refused("link '" + name + "' is reversing; change its topics when it is active");
+            throw LinkException.refused("link '" + name + "' is being reversed; change its topics when it is active");
         }
         rehearse(image, update);
         Selected selected = SelectionCheck.check(image, name, checked.definition());
@@ -108,7 +108,7 @@ public final class LinkControl {
         int nodes = NodeOverrides.stayingNodes(image).size();
         Integer factor = spec.replicationFactor();
         if (factor != null && factor > nodes) {
-            throw LinkException.refused("replication factor " + factor + " needs as many nodes, but this cluster has "
+            throw LinkException.refused("replication factor " + factor + " needs that many nodes, but this cluster has "
                     + Words.count(nodes, "node"));
         }
     }
@@ -121,7 +121,8 @@ public final class LinkControl {
                 && SourceSettings.hasLogin(link.source().secretSettings())
                 && !link.source().addresses().containsAll(addresses)) {
             throw LinkException.refused(
-                    "the stored password is not sent to a new address; give --source-config together with --from");
+                    "the stored password is not sent to a new address; specify --source-config together"
+                            + " with --from");
         }
         Optional<Integer> factor =
                 Optional.ofNullable(spec.replicationFactor()).or(link.definition()::replicationFactor);

@@ -54,7 +54,8 @@ final class SelectionCheck {
         try {
             return TopicSelection.ofLink(topics);
         } catch (PatternSyntaxException e) {
-            throw LinkException.refused("'" + e.getPattern() + "' is not a regular expression: " + e.getDescription());
+            throw LinkException.refused(
+                    "'" + e.getPattern() + "' is not a valid regular expression: " + e.getDescription());
         }
     }
 
@@ -66,9 +67,9 @@ final class SelectionCheck {
             throw LinkException.refused(String.join("; ", unmatched)
                     + "; check the names, and that the user of --source-config may describe the topics");
         }
-        unmatched.forEach(message -> warnings.add(message + "; it is mirrored if it appears"));
+        unmatched.forEach(message -> warnings.add(message + "; it will be mirrored if it is created later"));
         if (shown.isEmpty()) {
-            warnings.add("the source shows no topic; check that the user of --source-config may describe the topics");
+            warnings.add("the source lists no topics; check that the user of --source-config may describe the topics");
         }
         List<String> names = shown.stream()
                 .filter(topic -> topic.equals(SCHEMAS) || selection.includes(topic, seemsSchedule(topic, shown)))
@@ -107,7 +108,7 @@ final class SelectionCheck {
         Optional<String> problem = lacks(topic.authorizedOperations(), AclOperation.READ)
                 ? Optional.of("the user of --source-config may not read " + SCHEMAS)
                 : conflict(topic);
-        problem.ifPresent(text -> warnings.add("schemas may not be mirrored: " + text));
+        problem.ifPresent(text -> warnings.add("schemas might not be mirrored: " + text));
         return problem.isEmpty();
     }
 
@@ -118,7 +119,7 @@ final class SelectionCheck {
                 .toList();
         if (!denied.isEmpty()) {
             throw LinkException.refused("the user of --source-config may not " + verb + " " + Words.some(denied)
-                    + "; allow " + operation + " at the source, or leave these topics out with --topic");
+                    + "; allow " + operation + " at the source, or exclude these topics with --topic");
         }
     }
 
@@ -127,7 +128,7 @@ final class SelectionCheck {
                 topics.stream().flatMap(topic -> conflict(topic).stream()).toList();
         if (!conflicts.isEmpty()) {
             throw LinkException.refused(Words.some(conflicts)
-                    + "; leave such topics out with --topic, or delete them here if their records are not needed");
+                    + "; exclude these topics with --topic, or delete them here if their records are not needed");
         }
     }
 
@@ -140,7 +141,7 @@ final class SelectionCheck {
         if (owner.isPresent()) {
             return owner.filter(link -> !link.name().equals(name))
                     .map(link ->
-                            "topic '" + original.name() + "' is a mirror topic of link '" + link.name() + "' already");
+                            "topic '" + original.name() + "' is already a mirror topic of link '" + link.name() + "'");
         }
         String clusterId = definition.source().clusterId();
         boolean isCopy = Origin.parse(clusterId, here.get().configs().get(Link.FOLLOWS))
@@ -149,13 +150,13 @@ final class SelectionCheck {
         return isCopy
                 ? Optional.empty()
                 : Optional.of(
-                        "topic '" + original.name() + "' exists in this cluster and is not a copy of the source's");
+                        "topic '" + original.name() + "' exists in this cluster and is not a copy of the source topic");
     }
 
     private void warnOfClusterPermissions(@Nullable Set<AclOperation> allowed) {
         if (lacks(allowed, AclOperation.DESCRIBE)) {
             warnings.add("the user of --source-config may not describe the source cluster, so ACLs and users are not"
-                    + " mirrored, and only the groups that it may describe");
+                    + " mirrored, and groups are mirrored only if that user may describe them");
         }
         if (lacks(allowed, AclOperation.DESCRIBE_CONFIGS)) {
             warnings.add(

@@ -70,7 +70,7 @@ public final class SourceCheck {
         SourceProbe own = probe(name, spec);
         if (own.clusterId().equals(image.clusterId())) {
             throw LinkException.refused(String.join(",", given.addresses())
-                    + " is this cluster itself; give the address of the other cluster");
+                    + " is this cluster itself; specify the address of the other cluster");
         }
         List<String> warnings = new ArrayList<>();
         compare(broker.nodeId(), own, own, warnings);
@@ -79,10 +79,10 @@ public final class SourceCheck {
                 compare(node, answer.join().get(SourceProbe.class), own, warnings);
             } catch (LinkException e) {
                 if (!e.isRetriable()) {
-                    throw LinkException.refused("node " + broker.nodeId() + " reaches the source, but node " + node
-                            + " does not. " + e.getMessage());
+                    throw LinkException.refused("node " + broker.nodeId() + " can reach the source, but node " + node
+                            + " cannot. " + e.getMessage());
                 }
-                warnings.add("node " + node + " could not be asked whether it reaches the source");
+                warnings.add("could not ask node " + node + " whether it can reach the source");
             }
         });
         return new Checked(
@@ -95,12 +95,12 @@ public final class SourceCheck {
 
     private static void compare(int node, SourceProbe found, SourceProbe own, List<String> warnings) {
         if (!found.clusterId().equals(own.clusterId())) {
-            throw LinkException.refused(
-                    "It finds cluster " + found.clusterId() + " at those addresses, not " + own.clusterId() + ".");
+            throw LinkException.refused("That node finds cluster " + found.clusterId()
+                    + " at those addresses instead of " + own.clusterId() + ".");
         }
         if (!found.unreachable().isEmpty()) {
-            warnings.add("node " + node + " cannot connect to the source's broker at " + Words.some(found.unreachable())
-                    + ", so it cannot mirror the partitions that are led there");
+            warnings.add("node " + node + " cannot connect to the source broker at " + Words.some(found.unreachable())
+                    + ", so it cannot mirror the partitions that this broker leads");
         }
     }
 
@@ -110,7 +110,7 @@ public final class SourceCheck {
         // Kafka's clients would try a closed port until their timeout.
         if (unreachable(source.addresses()).size() == source.addresses().size()) {
             throw LinkException.refused("the nodes cannot connect to " + String.join(",", source.addresses())
-                    + "; check that the source runs, and that this is its address as seen from this cluster");
+                    + "; check that the source is running and that this cluster can reach it at this address");
         }
         return with(name, source, admin -> {
             DescribeClusterResult cluster = admin.describeCluster();
@@ -134,10 +134,10 @@ public final class SourceCheck {
             boolean mayNeedLogin = problem.kind() == LinkProblem.Kind.SOURCE_UNREACHABLE
                     && source.secretSettings().isEmpty();
             throw LinkException.refused((problem.text() + " " + problem.advice()).strip()
-                    + (mayNeedLogin ? " A source with TLS or logins needs --source-config FILE." : ""));
+                    + (mayNeedLogin ? " A source with TLS or authentication needs --source-config FILE." : ""));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw LinkException.unavailable("the node stops");
+            throw LinkException.unavailable("the node is stopping");
         }
     }
 
@@ -145,7 +145,7 @@ public final class SourceCheck {
     private static LinkSource sourceOf(LinkSpec spec) {
         List<String> addresses = requireNonNullElse(spec.addresses(), List.of());
         if (addresses.isEmpty() || addresses.size() > MOST_ADDRESSES) {
-            throw LinkException.refused("a link needs 1 to " + MOST_ADDRESSES + " addresses of its source");
+            throw LinkException.refused("a link needs 1 to " + MOST_ADDRESSES + " source addresses");
         }
         for (String address : addresses) {
             if (!address.matches("(\\[[\\w:.%]+]|[\\w.-]{1,253}):\\d{1,5}") || Utils.getPort(address) > 0xFFFF) {

@@ -217,7 +217,7 @@ final class ComparedStandby implements ComparedCopy {
         return broker.quorum()
                 .image()
                 .topic(name)
-                .orElseThrow(() -> LinkException.unavailable("topic '" + name + "' is deleted"));
+                .orElseThrow(() -> LinkException.unavailable("topic '" + name + "' was deleted"));
     }
 
     private static LinkException unreadable(IOException e) {

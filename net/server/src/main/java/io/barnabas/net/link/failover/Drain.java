@@ -127,7 +127,8 @@ final class Drain {
             wasDrained = false;
         }
         return wasDrained
-                ? report(link, new Proposal(failover.lastCheckpoint(link), List.of("The link had failed over before.")))
+                ? report(
+                        link, new Proposal(failover.lastCheckpoint(link), List.of("The link had already failed over.")))
                 : failover.repeated(link);
     }
 
@@ -141,11 +142,12 @@ final class Drain {
     private Link link() {
         Link link = failover.link(original.name());
         if (!link.id().equals(original.id()) || !link.source().equals(original.source())) {
-            throw LinkException.refused("the source of the link was changed meanwhile");
+            throw LinkException.refused("the source of the link was changed during the drain");
         }
         if (link.state() == Link.State.PAUSED) {
-            throw LinkException.refused("the link is paused, and a drain needs it to copy; run 'barnabas link resume "
-                    + link.name() + "' first");
+            throw LinkException.refused(
+                    "the link is paused, and a drain needs an active link; run 'barnabas link resume " + link.name()
+                            + "' first");
         }
         return link;
     }
@@ -163,10 +165,10 @@ final class Drain {
 
         Optional<List<String>> notes =
                 comparison().run(link, MirrorLeaders.topics(broker.quorum().image(), link), ends);
-        session.step("the last checks");
+        session.step("the final checks");
         if (notes.isEmpty()
                 || !Set.copyOf(failover.partitions(unchanged(pinned))).equals(ends.keySet())) {
-            session.say("the source has changed during the comparison, which begins again");
+            session.say("the source changed during the comparison; comparing again");
             return;
         }
         LinkStatus status = checkedStatus(link);
@@ -196,9 +198,8 @@ final class Drain {
             if (held.isEmpty()) {
                 return;
             }
-            session.waitingFor(
-                    "groups that are behind the source to lose their members in this cluster (stop them, or let"
-                            + " their sessions expire): " + Words.some(held));
+            session.waitingFor("the members of lagging groups to leave this cluster (stop them, or let their"
+                    + " sessions expire): " + Words.some(held));
             session.pause(POLL);
         }
     }
@@ -207,7 +208,7 @@ final class Drain {
     private Link unchanged(Link pinned) {
         Link link = link();
         if (link.epoch() != pinned.epoch()) {
-            throw LinkException.unavailable("the link was changed meanwhile");
+            throw LinkException.unavailable("the link was changed during the drain");
         }
         return link;
     }
@@ -293,8 +294,8 @@ final class Drain {
 
     private static List<String> openTopics(SourceTopics.Closing closing) {
         return closing.open().entrySet().stream()
-                .map(open -> "The source cannot refuse the producers of " + Words.some(open.getValue()) + ", because "
-                        + open.getKey() + ", so a drain waits until nothing is written to them for a second.")
+                .map(open -> "The source cannot reject writes to " + Words.some(open.getValue()) + ", because "
+                        + open.getKey() + ", so a drain waits until these topics receive no writes for one second.")
                 .toList();
     }
 
@@ -304,8 +305,8 @@ final class Drain {
         Map<TopicPartition, Long> ends = source.ends(partitions, closing.closed());
         while (true) {
             long startNs = System.nanoTime();
-            awaitRecords(link, ends, "Copying the rest");
-            session.step("the source to become quiet");
+            awaitRecords(link, ends, "Copying the remaining records");
+            session.step("writes to the source to stop");
             while (System.nanoTime() - startNs < QUIET.toNanos()) {
                 session.pause(Duration.ofMillis(50));
             }
@@ -313,7 +314,7 @@ final class Drain {
             if (later.equals(ends)) {
                 return ends;
             }
-            session.waitingFor("the source to become quiet");
+            session.waitingFor("writes to the source to stop");
             ends = later;
         }
     }

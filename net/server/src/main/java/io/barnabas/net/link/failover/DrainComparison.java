@@ -74,7 +74,7 @@ record DrainComparison(SourceTopics source, ComparedStandby copy, DrainSession s
                 .result()
                 .expecting(
                         one -> one.property().equals(Description.START) && one.isSmallerInResult(),
-                        "this cluster has yet to delete the records between");
+                        "this cluster has not yet deleted the records between the two start offsets");
         if (result.unexpected().stream().anyMatch(DrainComparison::isGrowth)) {
             return Optional.empty();
         }
@@ -134,9 +134,8 @@ record DrainComparison(SourceTopics source, ComparedStandby copy, DrainSession s
                 .sorted()
                 .toList();
         if (!running.isEmpty()) {
-            notes.add(
-                    "These groups still commit offsets at the source, and will read again what they process there from now"
-                            + " on: " + Words.some(running) + ".");
+            notes.add("These groups still commit offsets at the source; after they move, they will"
+                    + " reprocess the records that they consume there from now on: " + Words.some(running) + ".");
         }
         after.keySet().removeIf(group -> running.contains(group.name()));
         return after;

@@ -32,7 +32,7 @@ final class DrainSession {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile long polledNs = startNs;
     private long nextNoticeNs = startNs;
-    private String awaited = "the drain to begin";
+    private String awaited = "the drain to start";
     private DrainProgress.@Nullable Measure work;
     private @Nullable FailoverReport report;
     private @Nullable String failure;
@@ -66,10 +66,10 @@ final class DrainSession {
             throw LinkException.refused("this node no longer leads the metadata quorum");
         }
         if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) > order.timeoutMs()) {
-            throw LinkException.refused("--timeout has passed while waiting for " + awaited);
+            throw LinkException.refused("--timeout expired while waiting for " + awaited);
         }
         if (System.nanoTime() - polledNs > LEASE.toNanos()) {
-            throw LinkException.refused("the command has stopped asking for the progress");
+            throw LinkException.refused("the command stopped polling for progress");
         }
     }
 

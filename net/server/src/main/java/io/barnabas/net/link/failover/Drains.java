@@ -123,7 +123,7 @@ final class Drains implements AutoCloseable {
             return known;
         }
         if (known != null && !known.hasEnded()) {
-            throw LinkException.unavailable("another drain of link '" + link.name() + "' is under way");
+            throw LinkException.unavailable("another drain of link '" + link.name() + "' is in progress");
         }
         DrainSession session = new DrainSession(order, this::leads);
         if (order.dryRun()) {
@@ -188,16 +188,15 @@ final class Drains implements AutoCloseable {
         try {
             requireLeader();
             if (!fence(link)) {
-                return "The link has failed over all the same; 'barnabas link failover " + link.name()
-                        + "' says what may be lost";
+                return "The link has failed over despite the error; 'barnabas link failover " + link.name()
+                        + "' shows what may be lost";
             }
             source.open(source.closed());
-            return "The link has not failed over, and the source takes writes as before";
+            return "The link has not failed over, and the source accepts writes as before";
         } catch (RuntimeException e) {
             return "The source's topics may still be closed (" + reason(e) + "). Unless 'barnabas link status "
-                    + link.name()
-                    + "' shows a failover, this cluster opens them as soon as it can; so does 'barnabas topic alter TOPIC"
-                    + " --unset follows' at the source";
+                    + link.name() + "' shows a failover, this cluster reopens them as soon as it can. To reopen a topic"
+                    + " manually, run 'barnabas topic alter TOPIC --unset follows' at the source";
         }
     }
 
@@ -263,7 +262,7 @@ final class Drains implements AutoCloseable {
             if (!marked.isEmpty() && leads() && fence(link)) {
                 source.open(marked);
                 LOG.warn(
-                        "link {} has opened {} of its source, which an interrupted drain had left closed",
+                        "link {} has reopened {} at its source, which an interrupted drain had left closed",
                         link.name(),
                         Words.count(marked.size(), "topic"));
             }

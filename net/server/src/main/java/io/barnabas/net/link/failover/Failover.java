@@ -61,8 +61,8 @@ final class Failover {
         Link link = LinkCalls.named(broker.quorum().image(), name);
         if (link.state() == Link.State.REVERSING) {
             throw LinkException.refused("link '" + name
-                    + "' is being reversed, so its topics still have records that the"
-                    + " source lacks; wait for 'barnabas link reverse " + name + "' to finish, or delete the link");
+                    + "' is being reversed, so its topics still have records that the source does not have; wait"
+                    + " for 'barnabas link reverse " + name + "' to finish, or delete the link");
         }
         return link;
     }
@@ -84,7 +84,7 @@ final class Failover {
         LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), true, System.currentTimeMillis()));
         Link paused = link(name);
         if (!paused.id().equals(link.id()) || paused.state() != Link.State.PAUSED) {
-            throw LinkException.unavailable("link '" + name + "' was changed meanwhile");
+            throw LinkException.unavailable("link '" + name + "' was changed concurrently");
         }
         commit(paused, ends(findLeaders(paused)));
         FailoverRule rule = awaitWritable(link(name), before);
@@ -105,8 +105,8 @@ final class Failover {
                 .report(
                         Outcome.ALREADY_FAILED_OVER,
                         null,
-                        List.of("These figures are from the link's last checkpoint. The node that made the failover has"
-                                + " logged more exact ones."));
+                        List.of("These figures are from the link's last checkpoint. More exact figures are in"
+                                + " the log of the node that performed the failover."));
     }
 
     /** Returns the status of a link just before its failover, as far as its checkpoint shows it. */

@@ -88,11 +88,13 @@ final class SourceTopics implements AutoCloseable {
         } catch (ClusterException e) {
             throw e.isTransient()
                     ? LinkException.refused("the source at " + cluster.bootstrap()
-                            + " does not answer, and a drain needs it;" + " if it is lost, fail over without --drain")
+                            + " does not respond, and a drain needs it; if the source is lost, fail over without"
+                            + " --drain")
                     : e;
         }
         if (!found.equals(link.source().clusterId())) {
-            throw LinkException.refused("cluster " + found + " answers at " + cluster.bootstrap() + ", not the source");
+            throw LinkException.refused(
+                    cluster.bootstrap() + " belongs to cluster " + found + ", which is not the source");
         }
     }
 
@@ -104,7 +106,7 @@ final class SourceTopics implements AutoCloseable {
         for (String topic : topics) {
             String value = values.getOrDefault(topic, Optional.empty()).orElse(null);
             if (value == null) {
-                leaveOpen(closing, topic, "the source is not a Barnabas cluster, or does not show their settings");
+                leaveOpen(closing, topic, "the source is not a Barnabas cluster, or does not return their settings");
             } else if (value.isEmpty()) {
                 writable.add(topic);
             } else if (value.equals(mark)) {
@@ -278,7 +280,7 @@ final class SourceTopics implements AutoCloseable {
             return connection.call(ApiKeys.forId(request.apiKey()), version, request, answer);
         } catch (IOException e) {
             throw LinkException.unavailable(
-                    "node " + node.id() + " of the source does not answer: " + cluster.describe(e));
+                    "node " + node.id() + " of the source does not respond: " + cluster.describe(e));
         }
     }
 

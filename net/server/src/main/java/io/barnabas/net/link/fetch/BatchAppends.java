@@ -98,7 +98,7 @@ final class BatchAppends {
         // Without the partition's name, the status shows equal refusals of many partitions as one.
         return outcome instanceof AppendOutcome.Refused refused
                 ? new RefusedException(refused.reason(), refused.message().replace(replica.toString(), "the partition"))
-                : new RefusedException(AppendRefusal.OUT_OF_ORDER_SEQUENCE, "the log has these offsets already");
+                : new RefusedException(AppendRefusal.OUT_OF_ORDER_SEQUENCE, "the log already contains these offsets");
     }
 
     private void release() {

@@ -15,9 +15,9 @@ final class FetchProblems {
     private static final long GRACE_MS = 3_000;
 
     private static final String MIRROR_ANEW =
-            "Nothing more is appended to the mirror, which may have the only copy of its"
-                    + " records. Save those that you need; then run 'barnabas topic delete TOPIC' here, and the link mirrors the"
-                    + " topic from the start.";
+            "Nothing more is appended to the mirror topic, which may hold the only copy of its records."
+                    + " Save the records that you need, then run 'barnabas topic delete TOPIC' here; the link then"
+                    + " mirrors the topic from the start.";
 
     private FetchProblems() {}
 
@@ -40,27 +40,31 @@ final class FetchProblems {
                 new LinkProblem(
                         Kind.AUTHORIZATION,
                         "The source does not allow the link's user to read the records.",
-                        "At the source, allow that user to read and describe the topic. Mirroring then goes on by itself.");
+                        "At the source, allow that user to read and describe the topic. Mirroring then"
+                                + " resumes automatically.");
             case SOURCE_ERROR ->
                 new LinkProblem(
                         Kind.SOURCE_UNREACHABLE,
                         "The partition cannot be fetched: " + reason + ".",
-                        "Check its leader and replicas at the source. Mirroring goes on by itself when they work.");
+                        "Check the partition's leader and replicas at the source. Mirroring resumes"
+                                + " automatically when they are available.");
             case WRONG_CLUSTER ->
                 new LinkProblem(
                         Kind.WRONG_CLUSTER,
-                        "Nothing is fetched, since " + reason + ".",
+                        "Nothing is fetched, because " + reason + ".",
                         "If the source has moved, run 'barnabas link update " + link.name() + " --from HOST:PORT'.");
             case TOPIC_DELETED ->
                 new LinkProblem(
                         Kind.TOPIC_DELETED,
                         text,
-                        "The mirror keeps its records. If they are not needed, run 'barnabas topic delete TOPIC' here.");
+                        "The mirror topic keeps its records. If they are not needed, run 'barnabas topic"
+                                + " delete TOPIC' here.");
             case TOPIC_RECREATED -> new LinkProblem(Kind.TOPIC_RECREATED, text, MIRROR_ANEW);
             case DIVERGED ->
                 new LinkProblem(
                         Kind.DIVERGED,
-                        "The partition has diverged from the source, as after an unclean election: " + reason + ".",
+                        "The partition has diverged from the source, for example after an unclean leader"
+                                + " election: " + reason + ".",
                         MIRROR_ANEW);
             case UNREADABLE ->
                 new LinkProblem(
@@ -90,15 +94,16 @@ final class FetchProblems {
     }
 
     private static String writeAdvice(MirrorProblem problem) {
-        String resumes = " Mirroring then goes on by itself, as far as the source still has the records.";
+        String resumes = " Mirroring then resumes automatically, with the records that the source still has.";
         if (!(problem.cause() instanceof BatchAppends.RefusedException refused)) {
-            return "'barnabas status' shows the nodes and replicas that are down; bring them back." + resumes;
+            return "'barnabas status' shows the nodes and replicas that are down; start or repair them." + resumes;
         }
         return switch (refused.reason()) {
-            case STORAGE_FAILED -> "Free space or add a disk; 'barnabas status' names the node and the disk." + resumes;
+            case STORAGE_FAILED ->
+                "Free disk space or add a disk; 'barnabas status' shows the node and the disk." + resumes;
             case TOO_LARGE -> "Raise message.max.bytes in every node.properties, and restart the nodes." + resumes;
             case INVALID_BATCH, CORRUPT_BATCH -> "At the source, delete the records up to the next batch." + resumes;
-            default -> "'barnabas status' shows the nodes and replicas that are down; bring them back." + resumes;
+            default -> "'barnabas status' shows the nodes and replicas that are down; start or repair them." + resumes;
         };
     }
 }

@@ -102,7 +102,7 @@ final class LinkFetch {
                             problem.advice()));
         }
         if (kinds.isEmpty() && !logged.isEmpty()) {
-            LOG.info("link {}: the partitions that this node leads have no problems any more", link.name());
+            LOG.info("link {}: the problems of the partitions that this node leads are resolved", link.name());
         }
         logged = kinds;
     }

@@ -75,7 +75,7 @@ public final class LinkFetchers implements AutoCloseable {
             try {
                 control.execute(() -> step(false));
             } catch (RejectedExecutionException e) {
-                LOG.debug("a change came after the end of the fetchers", e);
+                LOG.debug("ignoring a change after the fetchers have stopped", e);
             }
         }
     }
@@ -85,7 +85,7 @@ public final class LinkFetchers implements AutoCloseable {
         try {
             reconcile(broker.quorum().image(), isTick);
         } catch (RuntimeException e) {
-            LOG.error("starting the fetchers of links failed, next try in {} ms", TICK_MS, e);
+            LOG.error("cannot start the link fetchers; retrying in {} ms", TICK_MS, e);
         }
     }
 

@@ -172,7 +172,8 @@ final class LocalCopy implements Destination {
                                         : Causes.message(error))));
                     }
                     LOG.warn(
-                            "link {}: the source's {} has removed records of {} from offset {} to {} before they were mirrored",
+                            "link {}: the source's {} removed records of {} from offset {} to {} before"
+                                    + " they were mirrored",
                             now.name(),
                             isRetention ? "retention" : "compaction",
                             partition.id(),

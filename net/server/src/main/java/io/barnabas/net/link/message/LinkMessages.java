@@ -63,7 +63,7 @@ public final class LinkMessages {
             throw unreadable();
         }
         if (request.action().isOrder() && !(message instanceof AlterPartitionReassignmentsRequestData)) {
-            throw LinkException.refused("an order for a link needs an AlterPartitionReassignments request");
+            throw LinkException.refused("a link command must be sent in an AlterPartitionReassignments request");
         }
         return request;
     }
@@ -101,6 +101,6 @@ public final class LinkMessages {
     /** Gives no details, since those of the parser quote the message, which may have a password. */
     private static LinkException unreadable() {
         return LinkException.refused(
-                "a message about a link cannot be read; check that the command and all nodes are of the same release");
+                "cannot parse a link message; check that the CLI and all nodes run the same release");
     }
 }

@@ -73,7 +73,7 @@ record FetchedLog(String cluster, TopicIdPartition partition, Leader leader) imp
                 }
             }
         }
-        throw failure("no records arrive from offset " + offset + " on");
+        throw failure("no records are returned from offset " + offset + " onward");
     }
 
     /** Returns the response; empty if the offset is out of range. */
@@ -117,7 +117,7 @@ record FetchedLog(String cluster, TopicIdPartition partition, Leader leader) imp
                         batches.getLong(batches.position()));
                 next = Math.max(from, decode(committed, from, records));
             } catch (KafkaException | IllegalArgumentException e) {
-                throw failure("the batches from offset " + from + " on are not valid: " + e.getMessage());
+                throw failure("the batches from offset " + from + " onward are not valid: " + e.getMessage());
             }
         }
         return new Chunk(records, next, data.logStartOffset(), data.lastStableOffset());

@@ -87,7 +87,8 @@ final class LostWriter {
                 }
             }
             return LostTopic.find(broker.quorum().image(), original.name())
-                    .orElseThrow(() -> new Blocked("the lost topic of " + original.name() + " was deleted"));
+                    .orElseThrow(
+                            () -> new Blocked("the topic for the lost records of " + original.name() + " was deleted"));
         } finally {
             creating.unlock();
         }

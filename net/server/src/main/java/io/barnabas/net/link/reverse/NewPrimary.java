@@ -68,7 +68,7 @@ final class NewPrimary implements AutoCloseable {
             throws ExecutionException, InterruptedException, Blocked {
         String clusterId = admin.describeCluster().clusterId().get();
         if (!source.clusterId().equals(clusterId)) {
-            throw new Blocked("cluster " + clusterId + " answers in place of the new primary, " + source);
+            throw new Blocked("cluster " + clusterId + " responds instead of the new primary, " + source);
         }
         List<String> names =
                 admin.listTopics().names().get().stream().filter(isWanted).toList();
@@ -128,7 +128,7 @@ final class NewPrimary implements AutoCloseable {
             if (connection != null) {
                 connection.close();
             }
-            throw new IOException("node " + node.id() + " of the new primary does not answer: " + e.getMessage(), e);
+            throw new IOException("node " + node.id() + " of the new primary does not respond: " + e.getMessage(), e);
         }
     }
 

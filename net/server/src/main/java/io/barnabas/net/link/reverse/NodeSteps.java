@@ -137,7 +137,7 @@ final class NodeSteps implements ReverseSteps {
         return new FetchedLog("the old cluster", id, (version, request) -> {
             NodeInfo leader = leader(topic, partition);
             return Waiting.of(
-                    broker.peers().ask(leader, version, request, TIMEOUT), "node " + leader.id() + " does not answer");
+                    broker.peers().ask(leader, version, request, TIMEOUT), "node " + leader.id() + " does not respond");
         });
     }
 
@@ -213,7 +213,7 @@ final class NodeSteps implements ReverseSteps {
                     Found point = found.get(number);
                     if (point.removesRecords()) {
                         LOG.info(
-                                "link {}: truncates {}:{} from offset {} to {}",
+                                "link {}: truncating {}:{} from offset {} to {}",
                                 link.name(),
                                 topic.name(),
                                 number,
@@ -223,7 +223,7 @@ final class NodeSteps implements ReverseSteps {
                     }
                 }
             } else if (found.stream().anyMatch(Found::removesRecords)) {
-                LOG.info("link {}: replaces {} by an empty topic", link.name(), topic.name());
+                LOG.info("link {}: replacing {} with an empty topic", link.name(), topic.name());
                 List<Long> generations = found.stream().map(Found::generation).toList();
                 Waiting.propose(
                         broker, new LinkCommand.ReplaceMirrorTopic(link.ref(), id, UUID.randomUUID(), generations));

@@ -49,13 +49,13 @@ record OpenTransactions(Broker broker, Link link) {
         for (var transaction : described.transactionStates()) {
             if (transaction.topics().stream().anyMatch(topic -> isClosed(topic.topic()))) {
                 String id = transaction.transactionalId();
-                LOG.info("link {}: aborts the open transaction of {}", link.name(), id);
+                LOG.info("link {}: aborting the open transaction of {}", link.name(), id);
                 ApiMessage response = ask(
                         node,
                         new InitProducerIdRequestData()
                                 .setTransactionalId(id)
                                 .setTransactionTimeoutMs(transaction.transactionTimeoutMs()));
-                LOG.debug("the coordinator of {} answers {}", id, response);
+                LOG.debug("the coordinator of {} returned {}", id, response);
             }
         }
     }
@@ -70,6 +70,6 @@ record OpenTransactions(Broker broker, Link link) {
 
     private ApiMessage ask(NodeInfo node, ApiMessage request) throws IOException {
         return Waiting.of(
-                broker.peers().ask(node, (short) 0, request, TIMEOUT), "node " + node.id() + " does not answer");
+                broker.peers().ask(node, (short) 0, request, TIMEOUT), "node " + node.id() + " does not respond");
     }
 }

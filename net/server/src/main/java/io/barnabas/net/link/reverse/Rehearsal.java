@@ -37,7 +37,7 @@ final class Rehearsal {
     private final List<TopicInfo> topics;
     private final Map<TopicPartition, Tail> tails = new ConcurrentHashMap<>();
     private final Map<TopicPartition, LogStarts> starts = new ConcurrentHashMap<>();
-    private volatile String failure = "that takes more than " + TIMEOUT.toSeconds() + " s";
+    private volatile String failure = "counting takes more than " + TIMEOUT.toSeconds() + " s";
 
     private Rehearsal(Broker broker, MetadataImage image, Link link) {
         this.broker = broker;
@@ -112,7 +112,8 @@ final class Rehearsal {
         note(
                 notes,
                 topic -> has(topic, tail -> tail.belowFork() == Tail.Agreement.DIFFERENT),
-                "The clusters differ below the fork offset too, so records are saved from the first difference on");
+                "The clusters also differ below the fork offset, so records are saved starting at the"
+                        + " first difference");
         note(
                 notes,
                 topic -> has(topic, tail -> tail.belowFork() == Tail.Agreement.UNKNOWN),
@@ -120,12 +121,12 @@ final class Rehearsal {
         note(
                 notes,
                 topic -> has(topic, tail -> !tail.isEmpty()) && beginsAnew(topic),
-                "Compacted or tiered, so emptied and copied again in full");
+                "These topics are compacted or tiered, so they are emptied and copied again in full");
         note(
                 notes,
                 topic -> has(topic, tail -> !tail.isEmpty()) && begins(topic, LogStarts::hasOlderRecords),
-                "The new primary has deleted old records that the old cluster still has. They are not saved, and are"
-                        + " gone if their partition is emptied");
+                "The new primary has deleted old records that the old cluster still has. These records"
+                        + " are not saved, and are lost if their partition is emptied");
         note(
                 notes,
                 topic -> begins(topic, LogStarts::isTailDeleted),
@@ -135,8 +136,8 @@ final class Rehearsal {
                 .map(this::planned)
                 .filter(schemas -> schemas.saved() > 0)
                 .forEach(schemas ->
-                        notes.add("The old cluster has changed schemas after the failover. The new primary may"
-                                + " use their ids for other schemas: decode saved records with those in "
+                        notes.add("Schemas were changed on the old cluster after the failover. The new primary may"
+                                + " use the same ids for other schemas: decode the saved records with the schemas in "
                                 + schemas.lostTopic() + "."));
         return notes;
     }

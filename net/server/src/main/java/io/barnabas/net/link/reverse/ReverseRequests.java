@@ -56,9 +56,9 @@ public record ReverseRequests(Broker broker) {
         SourceCheck.Checked checked = SourceCheck.check(broker, name, order.primary());
         Link.Definition definition = checked.definition();
         if (!definition.source().clusterId().equals(order.primaryClusterId())) {
-            throw LinkException.refused(
-                    "the old cluster finds " + definition.source() + ", but the new primary is cluster "
-                            + order.primaryClusterId() + "; give its address as the old cluster sees it with --from");
+            throw LinkException.refused("the old cluster finds " + definition.source()
+                    + ", but the new primary is cluster " + order.primaryClusterId()
+                    + "; use --from to specify an address at which the old cluster can reach the new primary");
         }
         try (NewPrimary primary = new NewPrimary(name, definition.source(), ReversePlan.selection(definition))) {
             ReversePlan plan = ReversePlan.of(image, definition, order.link(), primary.topics(), order.overwritten());
@@ -107,7 +107,7 @@ public record ReverseRequests(Broker broker) {
                 throw LinkException.refused("link '" + name
                         + "' is paused on the old cluster; run 'barnabas link resume " + name + "' there");
             case FAILED_OVER ->
-                throw LinkException.refused("link '" + name + "' has failed over to the old cluster meanwhile");
+                throw LinkException.refused("link '" + name + "' has since failed over to the old cluster");
         };
     }
 
@@ -118,7 +118,7 @@ public record ReverseRequests(Broker broker) {
         for (LinkStatus.Problem problem : status.problems()) {
             String text = (LinkWords.text(problem) + " " + problem.advice()).strip();
             if (problem.kind() == LinkProblem.Kind.DIVERGED) {
-                throw LinkException.refused("the old cluster cannot follow. " + text);
+                throw LinkException.refused("the old cluster cannot mirror the new primary. " + text);
             }
             if (!problem.kind().isNote()) {
                 problems.add(text);
@@ -163,8 +163,8 @@ public record ReverseRequests(Broker broker) {
     public Point point(PointQuestion question) {
         TruncationPoint point = broker.replica(question.topicId(), question.partition())
                 .map(replica -> replica.truncationPoint(question.offset()).join())
-                .orElseGet(
-                        () -> new TruncationPoint.NotReady("its replica on node " + broker.nodeId() + " does not run"));
+                .orElseGet(() ->
+                        new TruncationPoint.NotReady("its replica on node " + broker.nodeId() + " is not running"));
         return switch (point) {
             case TruncationPoint.Found(long generation, long end, long offset) ->
                 new Point(generation, end, offset, null);

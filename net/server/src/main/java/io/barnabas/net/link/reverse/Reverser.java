@@ -86,8 +86,8 @@ public final class Reverser implements AutoCloseable {
                 .map(run -> run.obstacle)
                 .map(obstacle -> new LinkProblem(
                         LinkProblem.Kind.REVERSE_BLOCKED,
-                        "The reverse waits: " + obstacle + (obstacle.endsWith(".") ? "" : "."),
-                        "It continues by itself when the cause is gone."))
+                        "The reverse is waiting: " + obstacle + (obstacle.endsWith(".") ? "" : "."),
+                        "It continues automatically when the cause is fixed."))
                 .map(problem -> new SyncReport(Map.of(), List.of(problem)));
     }
 
@@ -153,7 +153,7 @@ public final class Reverser implements AutoCloseable {
                 if (new NodeSteps(broker, image, link, primary(image, link), meter)
                         .machine()
                         .attempt()) {
-                    LOG.info("link {}: this cluster follows {} now", link.name(), link.source());
+                    LOG.info("link {}: this cluster now mirrors {}", link.name(), link.source());
                 }
                 obstacle = null;
                 return true;
@@ -163,7 +163,7 @@ public final class Reverser implements AutoCloseable {
                 }
                 String reason = String.valueOf(e.getMessage());
                 if (!reason.equals(obstacle)) {
-                    LOG.info("link {}: the reverse waits: {}", link.name(), reason);
+                    LOG.info("link {}: the reverse is waiting: {}", link.name(), reason);
                 }
                 obstacle = reason;
             } catch (RuntimeException e) {

@@ -61,7 +61,7 @@ final class Waiting {
 
     /** Proposes a command, and returns when this node has applied it. */
     static void propose(Broker broker, MetadataCommand command) throws IOException {
-        if (of(broker.quorum().propose(command), "the metadata quorum does not answer")
+        if (of(broker.quorum().propose(command), "the metadata quorum does not respond")
                 instanceof CommandResult.Refused refused) {
             throw new Blocked(refused.message());
         }
@@ -69,6 +69,6 @@ final class Waiting {
 
     static InterruptedIOException interrupted() {
         Thread.currentThread().interrupt();
-        return new InterruptedIOException("the node stops");
+        return new InterruptedIOException("the node is stopping");
     }
 }

@@ -29,7 +29,7 @@ public final class SourceProblems {
             case AUTHENTICATION -> " Then run " + update + " --source-config FILE'.";
             case SOURCE_UNREACHABLE ->
                 " If the source has moved, run " + update
-                        + " --from HOST:PORT'; if it is lost, 'barnabas link failover " + link.name() + "'.";
+                        + " --from HOST:PORT'; if it is lost, run 'barnabas link failover " + link.name() + "'.";
             default -> "";
         };
         return new LinkProblem(problem.kind(), problem.text(), (problem.advice() + more).strip());
@@ -42,15 +42,16 @@ public final class SourceProblems {
         if (has(failure, SslAuthenticationException.class)) {
             return new LinkProblem(
                     Kind.AUTHENTICATION,
-                    at + " and this cluster cannot agree on TLS: " + reason,
-                    "Check that the trust store in the file of --source-config has the authority of the source's"
-                            + " certificates, and that these name its hosts and have not expired.");
+                    at + " and this cluster cannot complete a TLS handshake: " + reason,
+                    "Check that the trust store in the --source-config file contains the CA of the"
+                            + " source's certificates, and that those certificates match the source's host names"
+                            + " and have not expired.");
         }
         if (has(failure, AuthenticationException.class)) {
             return new LinkProblem(
                     Kind.AUTHENTICATION,
-                    at + " refuses the login: " + reason,
-                    "Check the user, the password and the mechanism in the file of --source-config.");
+                    at + " rejects the credentials: " + reason,
+                    "Check the user, the password and the mechanism in the --source-config file.");
         }
         if (has(failure, AuthorizationException.class)) {
             return new LinkProblem(
@@ -63,7 +64,7 @@ public final class SourceProblems {
             return new LinkProblem(
                     Kind.OTHER,
                     "The client settings cannot be used: " + reason,
-                    "Check the certificates and keys in the file of --source-config.");
+                    "Check the certificates and keys in the --source-config file.");
         }
         if (has(failure, ConfigException.class)) {
             return new LinkProblem(
@@ -80,20 +81,22 @@ public final class SourceProblems {
     public static LinkProblem unreachable(LinkSource source) {
         return new LinkProblem(
                 Kind.SOURCE_UNREACHABLE,
-                "The source at " + String.join(",", source.addresses()) + " does not answer.",
-                "Check that it runs, that every node here reaches the addresses that its brokers advertise, and that its"
-                        + " listener at that port expects " + SourceSettings.summary(source.secretSettings()) + ".");
+                "The source at " + String.join(",", source.addresses()) + " does not respond.",
+                "Check that the source is running, that every node here can reach the addresses that its"
+                        + " brokers advertise, and that its listener on that port expects "
+                        + SourceSettings.summary(source.secretSettings()) + ".");
     }
 
     /** Describes that another cluster than the link's source answers at its addresses. */
     public static LinkProblem wrongCluster(Link link, String foundId) {
         return new LinkProblem(
                 Kind.WRONG_CLUSTER,
-                "Cluster " + foundId + " answers at "
+                "Cluster " + foundId + " responds at "
                         + String.join(",", link.source().addresses()) + ", but the source is cluster "
-                        + link.source().clusterId() + ". Nothing is mirrored from it.",
-                "If the source has moved, run 'barnabas link update " + link.name() + " --from HOST:PORT'; if it was"
-                        + " replaced by an empty cluster, 'barnabas link failover " + link.name() + "'.");
+                        + link.source().clusterId() + ". Nothing is mirrored from that address.",
+                "If the source has moved, run 'barnabas link update " + link.name()
+                        + " --from HOST:PORT'; if it was replaced by an empty cluster, run 'barnabas link failover "
+                        + link.name() + "'.");
     }
 
     private static boolean has(Throwable failure, Class<? extends Throwable> type) {

@@ -53,12 +53,12 @@ public final class SourceSettings {
                 .sorted()
                 .toList();
         if (!unknown.isEmpty()) {
-            return Optional.of("a link cannot have the client setting " + String.join(", ", unknown)
-                    + ": the nodes read no files and load no classes for a link. It supports TLS, and logins by "
-                    + String.join(", ", MECHANISMS) + " or a certificate");
+            return Optional.of("a link cannot use the client setting " + String.join(", ", unknown)
+                    + ": nodes do not read files or load classes for a link. A link supports TLS, and"
+                    + " authentication with " + String.join(", ", MECHANISMS) + " or a certificate");
         }
         if (settings.values().stream().mapToLong(String::length).sum() > MOST_CHARACTERS) {
-            return Optional.of("the client settings are too large; trust only the authority of the source");
+            return Optional.of("the client settings are too large; include only the source's CA in the trust store");
         }
         if (!PROTOCOLS.contains(protocol(settings))) {
             return Optional.of(SECURITY_PROTOCOL_CONFIG + " must be one of " + String.join(", ", PROTOCOLS));
@@ -72,7 +72,7 @@ public final class SourceSettings {
         }
         return isPasswordLogin(settings.getOrDefault(SASL_JAAS_CONFIG, ""))
                 ? Optional.empty()
-                : Optional.of(SASL_JAAS_CONFIG + " of a link must be like '" + ScramLoginModule.class.getName()
+                : Optional.of(SASL_JAAS_CONFIG + " of a link must have the form '" + ScramLoginModule.class.getName()
                         + " required username=\"...\" password=\"...\";', or the same with "
                         + PlainLoginModule.class.getName());
     }

@@ -56,9 +56,7 @@ public final class LinkCheckpoints implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (Exception e) {
             LOG.info(
-                    "the progress of the links was not stored, next try in {} s: {}",
-                    INTERVAL.toSeconds(),
-                    e.toString());
+                    "cannot store the progress of the links; retrying in {} s: {}", INTERVAL.toSeconds(), e.toString());
         }
     }
 

@@ -91,7 +91,7 @@ public final class LinkSurvey {
                 .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApplyAsync(NodeLinkReports::in, Thread::startVirtualThread)
                 .exceptionally(error -> {
-                    LOG.debug("node {} does not report on link {}", node.id(), link.name(), error);
+                    LOG.debug("node {} did not report the status of link {}", node.id(), link.name(), error);
                     return Optional.empty();
                 });
     }

@@ -102,13 +102,14 @@ record AccessTasks(Standby standby, Set<String> echoed) {
         if (isOwned) {
             problems.add(
                     Kind.AUTHORIZATION,
-                    "The source no longer gives the passwords of these users, so changes to them are not mirrored",
+                    "The source no longer returns the credentials of these users, so password changes"
+                            + " are not mirrored",
                     user,
                     allow + ".");
         } else if (!isHere) {
             problems.add(
                     Kind.NOT_MIRRORED,
-                    "The source does not give passwords, so these users cannot log in here",
+                    "The source does not return credentials, so these users cannot authenticate here",
                     user,
                     (source.brought().isPresent() ? allow + ", or create" : "Create")
                             + " them here with 'barnabas user add NAME'.");
@@ -126,7 +127,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                                 Kind.NOT_MIRRORED,
                                 "The source has no authorizer and this cluster has one, so after a failover clients"
                                         + " may do only what the ACLs here allow.",
-                                "Give them their rights here before they need them."));
+                                "Add ACLs for the clients here before a failover."));
             }
             return;
         }
@@ -152,14 +153,15 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                                 "These ACLs are not mirrored, because they would lock out an administrator of this"
                                         + " cluster",
                                 rule.toString(),
-                                "Name the administrators in super.users, or add the ACLs here by hand.");
+                                "List the administrators in super.users, or add the ACLs here manually.");
             } else if (here.containsKey(name) && !owned.contains(name) && !untouched.contains(name)) {
                 round.problems()
                         .add(
                                 Kind.NOT_MIRRORED,
                                 "This cluster had these ACLs before the link, so they stay if the source removes them",
                                 rule.toString(),
-                                "Remove an ACL here with 'barnabas acl remove', and the link brings it again as its own.");
+                                "To let the link manage an ACL, remove it here with 'barnabas acl"
+                                        + " remove'; the link then mirrors it again.");
             }
         });
         ItemPlan plan = ItemPlan.of(source, here, owned, untouched);

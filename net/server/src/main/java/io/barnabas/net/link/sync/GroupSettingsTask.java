@@ -57,9 +57,9 @@ record GroupSettingsTask(Standby standby, Set<String> echoed, Round round) {
                 .forEach(id -> round.problems()
                         .add(
                                 Kind.NOT_MIRRORED,
-                                "These groups were given settings in this cluster, and keep them",
+                                "These groups have their own settings in this cluster, and keep them",
                                 id,
-                                "To mirror a group's settings, remove its own here."));
+                                "To mirror a group's settings, remove the settings that it has in this" + " cluster."));
     }
 
     /** Returns the groups that may have settings. Kafka lists them from 4.1 on; before, only groups of the new protocols had any. */
@@ -110,7 +110,7 @@ record GroupSettingsTask(Standby standby, Set<String> echoed, Round round) {
                                             "The link's user may not describe the settings of these groups, so they"
                                                     + " are not mirrored",
                                             group.name(),
-                                            "Allow it DESCRIBE_CONFIGS on the groups at the source.");
+                                            "Allow the link's user DESCRIBE_CONFIGS on the groups at the" + " source.");
                         }
                     });
         }
@@ -142,7 +142,11 @@ record GroupSettingsTask(Standby standby, Set<String> echoed, Round round) {
                     return error;
                 })
                 .forEach((key, reason) -> round.problems()
-                        .add(Kind.NOT_MIRRORED, "These groups do not get " + key + " (" + reason + ")", group, ""));
+                        .add(
+                                Kind.NOT_MIRRORED,
+                                "The setting " + key + " is not mirrored for these groups (" + reason + ")",
+                                group,
+                                ""));
         return accepted;
     }
 }

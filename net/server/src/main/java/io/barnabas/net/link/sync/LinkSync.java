@@ -234,20 +234,20 @@ final class LinkSync {
             case Standby.WriteFailedException _ ->
                 new LinkProblem(
                         Kind.WRITE_FAILED,
-                        "This cluster does not store the link's changes: " + failure.getMessage() + ".",
+                        "This cluster cannot store the link's changes: " + failure.getMessage() + ".",
                         "Run 'barnabas status'.");
             case ClusterException e
             when e.isCausedBy(ClusterAuthorizationException.class) ->
                 new LinkProblem(
                         Kind.AUTHORIZATION,
                         "The link's user may not describe the source's " + task.noun + ", so they are not mirrored.",
-                        "Allow it " + task.right + " on the source cluster.");
+                        "Allow the link's user " + task.right + " on the source cluster.");
             case ClusterException e
             when e.isCausedBy(UnsupportedVersionException.class) ->
                 new LinkProblem(
                         Kind.NOT_MIRRORED,
                         "The source's version of Kafka cannot list its " + task.noun + ", so they are not mirrored.",
-                        "Create them here by hand.");
+                        "Create them here manually.");
             case ClusterException _, KafkaException _ -> SourceProblems.of(link, failure);
             default -> {
                 LOG.debug("link {}: mirroring the {} failed", link.name(), task.noun, failure);

@@ -112,14 +112,14 @@ final class OffsetTask {
                                 Kind.AUTHORIZATION,
                                 "The link's user may not describe these groups, so their offsets are not mirrored",
                                 group.name(),
-                                "Allow it DESCRIBE on the groups at the source.");
+                                "Allow the link's user DESCRIBE on the groups at the source.");
             } else if (Thread.currentThread().isInterrupted()) {
                 throw failure;
             } else {
                 round.delays()
                         .add(
                                 Kind.SOURCE_UNREACHABLE,
-                                "The source does not give the offsets of these groups",
+                                "The source does not return the offsets of these groups",
                                 group.name(),
                                 "Check their coordinators at the source.");
             }
@@ -211,7 +211,8 @@ final class OffsetTask {
             round.delays()
                     .add(
                             Kind.NOT_MIRRORED,
-                            "Offsets of groups wait until these partitions have been compared with the source",
+                            "Group offsets are not mirrored until these partitions have been compared"
+                                    + " with the source",
                             id.topic() + ":" + id.partition(),
                             "");
             return;
@@ -219,7 +220,7 @@ final class OffsetTask {
         round.delays()
                 .add(
                         Kind.NO_LEADER,
-                        "Offsets of groups are not mirrored for these partitions, which have no leader here",
+                        "Group offsets are not mirrored for these partitions, which have no leader here",
                         id.topic() + ":" + id.partition(),
                         "Run 'barnabas status'.");
     }
@@ -234,8 +235,8 @@ final class OffsetTask {
                             Kind.NOT_MIRRORED,
                             "These groups have members in this cluster, so their offsets are not mirrored",
                             group.name(),
-                            "A group gets the source's offsets again when its members have left. If it has moved here"
-                                    + " for good, delete it at the source.");
+                            "A group's offsets are mirrored again when its members have left. If the"
+                                    + " group has moved here permanently, delete it at the source.");
         } else if (error == Errors.GROUP_ID_NOT_FOUND) {
             round.problems()
                     .add(

@@ -42,7 +42,7 @@ final class Repeater {
                 try {
                     step.accept(!waiting.isEmpty());
                 } catch (RuntimeException | OutOfMemoryError e) {
-                    LOG.error("{} failed, next try in {} ms", thread.getName(), pause.toMillis(), e);
+                    LOG.error("{} failed; retrying in {} ms", thread.getName(), pause.toMillis(), e);
                 }
                 if (!isStopped) {
                     waiting.forEach(request -> request.complete(null));

@@ -130,7 +130,7 @@ record Standby(Broker broker, Link.Ref ref) {
         } catch (ExecutionException e) {
             throw new WriteFailedException(Causes.message(e));
         } catch (TimeoutException e) {
-            throw new WriteFailedException("no answer in time");
+            throw new WriteFailedException("the request timed out");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new WriteFailedException("interrupted");

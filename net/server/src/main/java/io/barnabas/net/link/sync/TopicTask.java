@@ -61,7 +61,7 @@ final class TopicTask {
                         Kind.OTHER,
                         "A regular expression of the link takes too long to match these topic names",
                         name,
-                        "Give a simpler one with 'barnabas link update " + link.name() + " --topic'."));
+                        "Set a simpler expression with 'barnabas link update " + link.name() + " --topic'."));
     }
 
     private void releaseUnselected() {
@@ -93,14 +93,14 @@ final class TopicTask {
                     topic,
                     refusal.reason() == Refusal.INVALID_REPLICATION_FACTOR
                             ? "Add nodes, or run " + update + " --replication-factor N'."
-                            : "Remove the cause, or leave them out with " + update + " --topic'.");
+                            : "Fix the cause, or exclude the topics with " + update + " --topic'.");
         } else if (topic.equals(TopicNames.SCHEMAS)) {
             problems.add(new LinkProblem(
                     Kind.TOPIC_CONFLICT,
                     "The source's schemas are not mirrored, because this cluster has "
-                            + owner.map(other -> "those of link '" + other.name() + "'")
-                                    .orElse("schemas of its own")
-                            + ". The schema ids in mirrored records mean other schemas here, or none.",
+                            + owner.map(other -> "the schemas of link '" + other.name() + "'")
+                                    .orElse("its own schemas")
+                            + ". The schema ids in mirrored records refer to different schemas here, or to no schema.",
                     "If this cluster's schemas are not needed, run 'barnabas topic delete _schemas'."));
         } else if (owner.isPresent()) {
             problems.add(
@@ -108,14 +108,14 @@ final class TopicTask {
                     "These topics are not mirrored, because link '"
                             + owner.get().name() + "' has mirror topics of the same names",
                     topic,
-                    "Leave them out of one link with " + update + " --topic'.");
+                    "Exclude them from one of the links with " + update + " --topic'.");
         } else {
             problems.add(
                     Kind.TOPIC_CONFLICT,
                     "These topics are not mirrored, because this cluster has other topics of the same names",
                     topic,
-                    "If their records here are not needed, run 'barnabas topic delete TOPIC'. Otherwise leave them"
-                            + " out with " + update + " --topic'.");
+                    "If their records here are not needed, run 'barnabas topic delete TOPIC'. Otherwise"
+                            + " exclude them with " + update + " --topic'.");
         }
     }
 
@@ -126,24 +126,24 @@ final class TopicTask {
             when gone.isRecreated() ->
                 problems.add(
                         Kind.TOPIC_RECREATED,
-                        "The source has deleted these topics and created them again, so their mirror topics keep the"
-                                + " earlier records and get no new ones",
+                        "The source has deleted and recreated these topics, so their mirror topics keep"
+                                + " the earlier records and receive no new records",
                         topic,
-                        "To mirror the new topic, give up the earlier records with 'barnabas topic delete TOPIC'.");
+                        "To mirror the new topic, delete the earlier records with 'barnabas topic delete" + " TOPIC'.");
             // Deleted and hidden topics are told apart by reportUnlisted, and a link's topics are always copies.
             case TopicFinding.Abandoned _, TopicFinding.NotACopy _ -> {}
             case TopicFinding.SettingsUnreadable _ ->
                 problems.add(
                         Kind.AUTHORIZATION,
-                        "The link's user may not describe the settings of these topics, so their mirror topics keep the"
-                                + " settings that they have, and new ones keep all records",
+                        "The link's user may not describe the settings of these topics, so existing"
+                                + " mirror topics keep their current settings, and new mirror topics retain all records",
                         topic,
-                        "Allow it DESCRIBE_CONFIGS on the topics at the source.");
+                        "Allow the link's user DESCRIBE_CONFIGS on the topics at the source.");
             case TopicFinding.RetentionUnknown unknown ->
                 problems.add(
                         Kind.NOT_MIRRORED,
-                        "The source does not show retention.ms of these topics, so they have this cluster's default, "
-                                + unknown.defaultMs(),
+                        "The source does not return retention.ms for these topics, so they use this"
+                                + " cluster's default, " + unknown.defaultMs(),
                         topic,
                         "Set it for each topic at the source.");
             case TopicFinding.SettingLeftOut left -> reportLeftOut(topic, left.change(), left.reason(), problems);
@@ -151,7 +151,7 @@ final class TopicTask {
     }
 
     private static void reportLeftOut(String topic, String change, String reason, Problems problems) {
-        problems.add(Kind.NOT_MIRRORED, "These topics do not get " + change + " (" + reason + ")", topic, "");
+        problems.add(Kind.NOT_MIRRORED, change + " is not applied to these topics (" + reason + ")", topic, "");
     }
 
     /** Asks for the topics that the listing should have had: only a request by name shows that a right is missing. */
@@ -182,7 +182,7 @@ final class TopicTask {
     }
 
     private static void reportHidden(String topic, boolean isMirror, Problems problems) {
-        String advice = "Allow it DESCRIBE, DESCRIBE_CONFIGS and READ on the topics at the source.";
+        String advice = "Allow the link's user DESCRIBE, DESCRIBE_CONFIGS and READ on the topics at the source.";
         if (topic.equals(TopicNames.SCHEMAS) && !isMirror) {
             problems.add(new LinkProblem(
                     Kind.NOT_MIRRORED,
@@ -208,7 +208,7 @@ final class TopicTask {
         } else if (!topic.equals(TopicNames.SCHEMAS)) {
             problems.add(
                     Kind.NOT_MIRRORED,
-                    "The source does not have these topics, which are mirrored if they appear",
+                    "These topics do not exist at the source, and will be mirrored if they are created",
                     topic,
                     "");
         }

@@ -103,7 +103,7 @@ public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ig
                     key.equals(INTERNAL_SEGMENT_BYTES) ? "it is meant for tests" : "this cluster has no such setting");
         }
         if (THROTTLES.contains(key)) {
-            return Optional.of("it names brokers of the other cluster");
+            return Optional.of("it refers to brokers of the other cluster");
         }
         if (key.equals(MIN_ISR) && value.text().strip().matches("\\d{1,9}")) {
             int count = Integer.parseInt(value.text().strip());

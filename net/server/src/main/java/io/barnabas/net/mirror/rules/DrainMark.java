@@ -23,10 +23,9 @@ public final class DrainMark {
         int at = follows.indexOf(SEPARATOR);
         return at < 0
                 ? Optional.empty()
-                : Optional.of(
-                        "'barnabas link failover --drain' has closed topic '" + topic + "' for its move to cluster "
-                                + follows.substring(0, at)
-                                + "; write to that cluster. If the failover was given up, 'barnabas topic"
-                                + " alter " + topic + " --unset follows' opens the topic here");
+                : Optional.of("'barnabas link failover --drain' has closed topic '" + topic + "' to move it to cluster "
+                        + follows.substring(0, at)
+                        + "; write to that cluster. If the failover was abandoned, reopen the topic here"
+                        + " with 'barnabas topic alter " + topic + " --unset follows'");
     }
 }

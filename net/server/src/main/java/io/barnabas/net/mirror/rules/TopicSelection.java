@@ -128,7 +128,7 @@ public final class TopicSelection {
     public List<String> unmatched(Collection<String> topics) {
         return options.entrySet().stream()
                 .filter(option -> topics.stream().noneMatch(option.getValue()))
-                .map(option -> "--topic " + option.getKey() + " matches no topic that the other cluster shows"
+                .map(option -> "--topic " + option.getKey() + " matches no topic that is visible in the other cluster"
                         + (isExpression(option.getKey()) || topics.isEmpty()
                                 ? ""
                                 : " (the closest is " + Spelling.closest(option.getKey(), topics) + ")"))

@@ -43,7 +43,7 @@ public final class ContainerFiles {
             if (users.areRequired()) {
                 throw e;
             }
-            warning.accept("cannot leave the users in " + users.directory() + ": " + e);
+            warning.accept("cannot store the initial users in " + users.directory() + ": " + e);
         }
     }
 

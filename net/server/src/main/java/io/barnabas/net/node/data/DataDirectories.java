@@ -103,12 +103,12 @@ public final class DataDirectories implements AutoCloseable {
         try {
             if (LogDirectory.isOfFormerEngine(path)) {
                 throw DataDirectoryException.misuse(
-                        path + " was written by a build from before the first release, whose logs"
-                                + " this one cannot read. Start that build here again, and copy its topics to a new cluster with"
-                                + " 'barnabas follow' while it runs. Nothing was changed");
+                        path + " was written by a pre-release build, whose logs this release cannot read. Start"
+                                + " that build here again, and copy its topics to a new cluster with 'barnabas"
+                                + " follow'. Nothing was changed");
             }
         } catch (IOException | UncheckedIOException e) {
-            LOG.debug("{} cannot be looked through; opening it says why", path, e);
+            LOG.debug("cannot scan {}; the cause is reported when it is opened", path, e);
         }
     }
 
@@ -138,8 +138,9 @@ public final class DataDirectories implements AutoCloseable {
             logDirectories.add(directory);
             if (directory.offline().isEmpty()) {
                 if (!ids.add(directory.id())) {
-                    throw new DataDirectoryException(path + " is a copy of another of log.dirs: both have directory.id "
-                            + directory.id() + "; remove one of them from log.dirs");
+                    throw new DataDirectoryException(
+                            path + " is a copy of another directory in log.dirs: both have directory.id "
+                                    + directory.id() + "; remove one of them from log.dirs");
                 }
                 known.values().remove(path.toString());
                 known.put(directory.id(), path.toString());
@@ -165,9 +166,9 @@ public final class DataDirectories implements AutoCloseable {
                     return offline(
                             usedBefore,
                             path,
-                            path + " holds no meta.properties though this node has used it:"
-                                    + " its disk is not mounted, or was replaced; mount it, or run `barnabas quorum format`"
-                                    + " to use it as a new one");
+                            path + " has no meta.properties, although this node has used it before: its disk is"
+                                    + " not mounted or was replaced. Mount the disk, or run `barnabas quorum"
+                                    + " format` to use it as a new directory");
                 }
                 if (!isEmpty(path)) {
                     return offline(
@@ -180,10 +181,9 @@ public final class DataDirectories implements AutoCloseable {
             } else if (!identity.get().equals(metadata.identity())) {
                 throw DataDirectoryException.misuse(
                         path + " belongs to node " + identity.get().nodeId() + " of cluster "
-                                + identity.get().clusterId() + ", and " + metadata.path() + " to node "
+                                + identity.get().clusterId() + ", but " + metadata.path() + " belongs to node "
                                 + metadata.identity().nodeId() + " of cluster "
-                                + metadata.identity().clusterId()
-                                + "; correct log.dirs");
+                                + metadata.identity().clusterId() + "; correct log.dirs");
             }
             DataDirectory directory =
                     DataDirectory.open(path, metadata.identity().nodeId());

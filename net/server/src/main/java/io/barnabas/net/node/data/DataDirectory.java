@@ -78,16 +78,16 @@ public final class DataDirectory implements AutoCloseable {
     public static boolean format(Path path, Identity identity) throws DataDirectoryException {
         if (!ClusterId.isValid(identity.clusterId())) {
             throw new DataDirectoryException(
-                    "'" + identity.clusterId() + "' is no cluster id; allowed is " + ClusterId.ALLOWED);
+                    "'" + identity.clusterId() + "' is not a valid cluster id; expected " + ClusterId.ALLOWED);
         }
         Optional<Identity> present = identityOf(path);
         if (present.isPresent()) {
             if (present.get().equals(identity)) {
                 return false;
             }
-            throw DataDirectoryException.misuse(path + " belongs to node "
+            throw DataDirectoryException.misuse(path + " already belongs to node "
                     + present.get().nodeId() + " of cluster " + present.get().clusterId()
-                    + " already; use another directory, or delete it if its data may be lost");
+                    + "; use another directory, or delete this one if you do not need its data");
         }
         try {
             Files.createDirectories(path);
@@ -131,10 +131,9 @@ public final class DataDirectory implements AutoCloseable {
         String clusterId = properties.getProperty("cluster.id", "");
         String nodeId = properties.getProperty("node.id", "");
         if (!version.matches("\\d{1,9}") || Integer.parseInt(version) > FeatureLevels.NEWEST) {
-            throw new DataDirectoryException(
-                    path + " belongs to a newer release of Barnabas: " + file + " has version '"
-                            + version + "', this release knows those up to " + FeatureLevels.NEWEST
-                            + "; start the release that ran here last. Nothing was changed");
+            throw new DataDirectoryException(path + " belongs to a newer release of Barnabas: " + file
+                    + " has version '" + version + "', but this release supports versions up to " + FeatureLevels.NEWEST
+                    + "; start the release that last ran here. Nothing was changed");
         }
         if (clusterId.isBlank() || !nodeId.matches("\\d{1,9}")) {
             throw new DataDirectoryException(file + " is damaged: cluster.id='" + clusterId + "' node.id='" + nodeId
@@ -152,8 +151,8 @@ public final class DataDirectory implements AutoCloseable {
         if (FILES_OF_KAFKA.stream().anyMatch(isThere)
                 && Stream.of(METADATA, "replicas").noneMatch(isThere)) {
             throw DataDirectoryException.misuse(
-                    path + " has the data of Apache Kafka, which a node cannot read; nothing was"
-                            + " changed. Use a new directory; 'barnabas follow' copies topics from a Kafka that runs");
+                    path + " contains Apache Kafka data, which Barnabas cannot read; nothing was changed. Use a"
+                            + " new directory; 'barnabas follow' copies topics from a running Kafka cluster");
         }
     }
 
@@ -165,8 +164,9 @@ public final class DataDirectory implements AutoCloseable {
      */
     public static DataDirectory open(Path path, int nodeId) throws DataDirectoryException {
         Meta meta = metaOf(path)
-                .orElseThrow(() -> new DataDirectoryException(path + " is not formatted: its disk is not mounted, or"
-                        + " it is new and `barnabas quorum format --config FILE` has to prepare it"));
+                .orElseThrow(() -> new DataDirectoryException(
+                        path + " is not formatted. If its disk is not mounted, mount it; if the directory is new, run"
+                                + " `barnabas quorum format --config FILE`"));
         Identity identity = meta.identity();
         if (identity.nodeId() != nodeId) {
             throw DataDirectoryException.misuse(path + " belongs to node " + identity.nodeId() + ", but node.id is "
@@ -218,8 +218,8 @@ public final class DataDirectory implements AutoCloseable {
         }
         if (!locked) {
             throw DataDirectoryException.misuse(
-                    path + " is in use by another process; stop that node first, or give this"
-                            + " one a log.dirs of its own");
+                    path + " is in use by another process; stop that node first, or set a different log.dirs"
+                            + " for this node");
         }
         return Objects.requireNonNull(channel);
     }
@@ -276,7 +276,11 @@ public final class DataDirectory implements AutoCloseable {
             write(path, identity, level, id);
             featureLevel = level;
         } catch (IOException e) {
-            LOG.error("{} cannot be marked as being at feature level {}; the next start does it", path, level, e);
+            LOG.error(
+                    "cannot record in {} that it is at feature level {}; this is retried at the next start",
+                    path,
+                    level,
+                    e);
         }
     }
 

@@ -80,7 +80,8 @@ public record FileNeeds(long limit, long segments, long others) {
                 ? Optional.empty()
                 : Optional.of(String.format(
                         Locale.ROOT,
-                        "the limit of open files is %d, and this node needs %d for its %d log segments and itself; %s",
+                        "the open file limit is %d, but this node needs %d for its %d log segments and"
+                                + " its other files; %s",
                         limit,
                         segments + others,
                         segments,
@@ -94,7 +95,8 @@ public record FileNeeds(long limit, long segments, long others) {
                 ? Optional.empty()
                 : Optional.of(String.format(
                         Locale.ROOT,
-                        "the limit of open files is %d, so about %d clients can be connected, and not max.connections=%d; %s",
+                        "the open file limit is %d, which allows about %d client connections instead of"
+                                + " max.connections=%d; %s",
                         limit,
                         Math.max(0, room),
                         maxConnections,
@@ -103,6 +105,6 @@ public record FileNeeds(long limit, long segments, long others) {
 
     private String remedy(int connections) {
         long wanted = (segments + others + connections) * 3 / 2;
-        return "raise it to " + (wanted / ROUND + 1) * ROUND + " (ulimit -n, or LimitNOFILE= of a service)";
+        return "raise it to " + (wanted / ROUND + 1) * ROUND + " (ulimit -n, or LimitNOFILE= in a systemd unit)";
     }
 }

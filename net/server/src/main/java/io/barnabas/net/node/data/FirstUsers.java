@@ -67,7 +67,7 @@ public final class FirstUsers {
                         ScramCredentialUtils.credentialToString(
                                 new ScramFormatter(mechanism).generateCredential(password, ITERATIONS)));
             } catch (NoSuchAlgorithmException e) {
-                throw new IOException("this Java has no " + mechanism.mechanismName(), e);
+                throw new IOException("this Java runtime does not support " + mechanism.mechanismName(), e);
             }
         }
         StringWriter text = new StringWriter();
@@ -99,13 +99,13 @@ public final class FirstUsers {
                 monitor == null ? users : users.thenCompose(added -> quorum.propose(allowToDescribe(monitor)));
         return all.handle((result, error) -> {
             if (error != null) {
-                LOG.warn("the first users are not known yet; the next start tries again", error);
+                LOG.warn("the initial users could not be created; this is retried at the next start", error);
                 return null;
             }
             try {
                 Files.delete(file);
             } catch (IOException e) {
-                LOG.warn("cannot delete {}; the next start sets the first passwords again", file, e);
+                LOG.warn("cannot delete {}; the next start sets the initial passwords again", file, e);
             }
             return null;
         });

@@ -49,7 +49,7 @@ public final class ListedUsers {
         for (String listener : listeners) {
             if (!usersOf(listener, settings, jaasFile).equals(passwords)) {
                 throw new IllegalArgumentException(
-                        "a user can log in at every listener with SASL here: give the JAAS entries of "
+                        "every user can authenticate on every SASL listener: give the JAAS entries of "
                                 + listeners.getFirst() + " and " + listener + " the same users and passwords");
             }
         }
@@ -101,7 +101,9 @@ public final class ListedUsers {
         } catch (IllegalArgumentException | KafkaException e) {
             // The parser's message may quote a password.
             throw new IllegalArgumentException(
-                    key + " is no JAAS entry: write MODULE required user_NAME=\"PASSWORD\"; with the semicolon", e);
+                    key + " is not a valid JAAS entry; expected MODULE required user_NAME=\"PASSWORD\";"
+                            + " including the semicolon",
+                    e);
         }
     }
 
@@ -111,9 +113,9 @@ public final class ListedUsers {
         List<String> users = items(settings.getProperty("client.users", secrets.isEmpty() ? "" : "user"));
         if (users.size() != secrets.size()) {
             throw new IllegalArgumentException(
-                    "KAFKA_CLIENT_PASSWORDS needs a password for each of KAFKA_CLIENT_USERS, with"
-                            + " commas between (a space or a semicolon separates too): it has " + secrets.size()
-                            + " for " + users.size());
+                    "KAFKA_CLIENT_PASSWORDS needs one password for each user in KAFKA_CLIENT_USERS,"
+                            + " separated by commas, spaces or semicolons: it has " + secrets.size() + " for "
+                            + users.size());
         }
         Map<String, String> passwords = new TreeMap<>();
         for (int i = 0; i < users.size(); i++) {

@@ -56,7 +56,7 @@ public final class AbsentNodes implements AutoCloseable {
                 Thread.sleep(RecoveryState.of(quorum.image()).isUnfinished() ? UNFINISHED_PAUSE : PAUSE);
             }
         } catch (InterruptedException e) {
-            LOG.debug("the node stops", e);
+            LOG.debug("the node is stopping", e);
         }
     }
 
@@ -70,7 +70,7 @@ public final class AbsentNodes implements AutoCloseable {
             NodePoll.ask(
                     absent(state.shutOut(), image), raft, SurvivorSearch.transport(config, image.clusterId(), gate));
         } catch (IOException | RuntimeException e) {
-            LOG.debug("absent nodes were not told of the recovery", e);
+            LOG.debug("could not notify the absent nodes of the recovery", e);
         }
     }
 

@@ -34,7 +34,7 @@ record GroupRewind(Broker broker) {
 
     private static String sentence(OffsetLimits.Lowered change) {
         return "group " + change.group() + " had read " + change.topic() + ":" + change.partition() + " up to offset "
-                + change.from() + ", and is set back to the end of the recovered log, " + change.to();
+                + change.from() + "; its offset is reset to the end of the recovered log, " + change.to();
     }
 
     private Map<TopicPartition, Long> ends(List<PartitionHealth> offline)
@@ -54,7 +54,7 @@ record GroupRewind(Broker broker) {
                 .filter(partition -> !ends.containsKey(partition))
                 .findFirst();
         if (silent.isPresent()) {
-            throw new ExecutionException(new IOException("no leader has reported the end of " + silent.get()));
+            throw new ExecutionException(new IOException("no leader has reported the end offset of " + silent.get()));
         }
         return ends;
     }

@@ -75,7 +75,7 @@ public final class NodeRecovery implements RecoveryGate {
             if (!isBlank && !heard.admits(nodeId, own)) {
                 throw new IOException(shutOut(nodeId, heard));
             }
-            LOG.info("node {} goes on after {} of the metadata quorum", nodeId, heard);
+            LOG.info("node {} continues after {} of the metadata quorum", nodeId, heard);
             own = heard;
         }
         if (!own.isRecovered()) {
@@ -86,10 +86,11 @@ public final class NodeRecovery implements RecoveryGate {
     }
 
     static String shutOut(int nodeId, RecoveryEpoch by) {
-        return "node " + nodeId + " was shut out of its cluster by " + by + ", in which the nodes " + by.survivors()
-                + " went on without it. Its data are from before, and it does not serve them again; they are unchanged, and"
-                + " 'barnabas log dump' reads them. To use this machine again, empty its data directories, and run"
-                + " 'barnabas quorum format --join'; see 'When the metadata quorum is lost' in docs/operations.md";
+        return "node " + nodeId + " was excluded from its cluster by " + by + ", in which nodes " + by.survivors()
+                + " continued without it. Its data predates the recovery and will not be served again; the"
+                + " files are unchanged, and 'barnabas log dump' can read them. To use this machine again,"
+                + " empty its data directories, and run 'barnabas quorum format --join'; see"
+                + " docs/operate/recover/majority-lost.md";
     }
 
     @Override
@@ -120,11 +121,14 @@ public final class NodeRecovery implements RecoveryGate {
     }
 
     private synchronized void giveWayTo(int node, RecoveryEpoch later) {
-        LOG.warn("node {} knows {} of the metadata quorum, and this node does not: it stops", node, later);
+        LOG.warn("node {} reports {} of the metadata quorum, which this node has not applied; stopping", node, later);
         try {
             files.setPending(later);
         } catch (IOException e) {
-            LOG.error("{} cannot be written; the next start learns of the recovery again", files.pendingFile(), e);
+            LOG.error(
+                    "cannot write {}; the node will learn of the recovery again at the next start",
+                    files.pendingFile(),
+                    e);
         }
         restart.run();
     }
@@ -137,8 +141,8 @@ public final class NodeRecovery implements RecoveryGate {
 
     private void report(int node, RecoveryEpoch other) {
         LOG.warn(
-                "node {} runs with data that are not those of {} (it knows {}), and is refused. It may have served"
-                        + " clients as a second cluster; see 'When the metadata quorum is lost' in docs/operations.md",
+                "node {} is rejected because its data does not belong to {} (it reports {}). It may have"
+                        + " served clients as a second cluster; see docs/operate/recover/majority-lost.md",
                 node,
                 own,
                 other);
@@ -168,7 +172,8 @@ public final class NodeRecovery implements RecoveryGate {
                     .filter(partition -> goesOn(partition, name))
                     .isEmpty()) {
                 LOG.warn(
-                        "the recovered metadata does not know this node's replica of {}; its files are kept in {}",
+                        "the recovered metadata does not include this node's replica of {}; its files"
+                                + " are kept in {}",
                         replica.name(),
                         replica.keep(own));
             }

@@ -69,8 +69,8 @@ public final class QuorumRecovery implements AutoCloseable {
 
     private static IOException noMetadata(Path storage) {
         return new IOException(
-                storage + " holds no metadata of a cluster with this node. Run the command on a node that"
-                        + " has its disks; if there is none, see docs/backup.md");
+                storage + " contains no metadata of a cluster that includes this node. Run the command on a node"
+                        + " whose disks are intact; if there is none, see docs/operate/restore-a-cluster.md");
     }
 
     /**
@@ -102,8 +102,9 @@ public final class QuorumRecovery implements AutoCloseable {
         return QuorumSurvey.leaderObjection(new SurvivorSearch(config, clusterId, epoch)
                         .ask(List.of(self))
                         .answers())
-                .orElse("node " + config.nodeId() + " runs. Stop it, with SIGTERM or by its service manager, leave all"
-                        + " other surviving nodes running, and run the command again");
+                .orElse("node " + config.nodeId()
+                        + " is running. Stop it with SIGTERM or its service manager, leave all other surviving"
+                        + " nodes running, and run the command again");
     }
 
     /** Asks all known nodes, and returns what a recovery would do. Changes nothing. */
@@ -142,8 +143,9 @@ public final class QuorumRecovery implements AutoCloseable {
                         .text()
                         .length()
                 > RecoveryEpoch.MAX_LENGTH) {
-            throw new IOException(survey.survivors().size() + " nodes survive, more than a recovery can name; see"
-                    + " 'Recovering the metadata quorum by hand' in docs/operations.md");
+            throw new IOException(
+                    survey.survivors().size() + " nodes survive, which is more than this command supports; see"
+                            + " docs/operate/recover/majority-lost-by-hand.md");
         }
         return survey;
     }
@@ -161,9 +163,9 @@ public final class QuorumRecovery implements AutoCloseable {
             }
         });
         if (!nodes.isEmpty()) {
-            throw new IOException("nodes that give no answer may still run: " + String.join("; ", reasons)
-                    + ". Nothing was changed. Check them, and this node's certificate if TLS fails. If they are lost for"
-                    + " good, stop them, or add --lost " + String.join(",", nodes));
+            throw new IOException("some nodes do not respond but may still be running: " + String.join("; ", reasons)
+                    + ". Nothing was changed. Check those nodes, and check this node's certificate if TLS fails."
+                    + " If they are permanently lost, stop them, or add --lost " + String.join(",", nodes));
         }
     }
 
@@ -239,7 +241,7 @@ public final class QuorumRecovery implements AutoCloseable {
         RecoveryPlan.Nodes nodes = plan(survey).nodes();
         if (!nodes.survivors().equals(agreed.nodes().survivors())
                 || !nodes.withoutMetadata().equals(agreed.nodes().withoutMetadata())) {
-            throw new IOException("other nodes answer now than a moment ago: " + survey.survivors()
+            throw new IOException("the set of responding nodes has just changed to " + survey.survivors()
                     + ". Nothing was changed; run the command again");
         }
         Map<Integer, String> addresses = new HashMap<>(found.addresses());

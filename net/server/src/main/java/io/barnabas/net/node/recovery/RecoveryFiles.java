@@ -152,7 +152,7 @@ final class RecoveryFiles {
         }
         String text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
         return Optional.of(RecoveryEpoch.parse(text)
-                .orElseThrow(() -> new IOException(file + " is damaged; replace it by the file " + EPOCH
+                .orElseThrow(() -> new IOException(file + " is damaged; replace it with the file " + EPOCH
                         + " from the data directory of another node")));
     }
 

@@ -86,12 +86,12 @@ public final class RecoveryFinisher implements AutoCloseable {
                 .filter(node -> !image().isLive(node))
                 .toList();
         if (!state.finishingNode().equals(Optional.of(broker.nodeId()))) {
-            state.finishingNode().ifPresent(node -> waitFor("node " + node + ", which finishes it"));
+            state.finishingNode().ifPresent(node -> waitFor("node " + node + " to finish it"));
         } else if (!absent.isEmpty()) {
-            waitFor(
-                    "the surviving nodes " + absent
-                            + ". They restart by themselves if they run this release; if one has"
-                            + " stopped, start it. To go on without it, stop this node and run 'barnabas quorum recover' again");
+            waitFor("the surviving nodes " + absent
+                    + ". They restart automatically if they run this release; if a node has stopped, start"
+                    + " it. To continue without that node, stop this node and run 'barnabas quorum"
+                    + " recover' again");
         } else {
             try {
                 finish(state);
@@ -128,9 +128,9 @@ public final class RecoveryFinisher implements AutoCloseable {
         return partition.name() + " cannot commit: "
                 + (directory == null
                         ? partition.cause().description()
-                        : "a replica is in the offline log directory " + directory + ". Bring that back and restart the"
-                                + " node, or give the replica up with 'barnabas partition recover " + partition.name()
-                                + "'");
+                        : "a replica is in the offline log directory " + directory
+                                + ". Restore the directory and restart the node, or abandon the replica with"
+                                + " 'barnabas partition recover " + partition.name() + "'");
     }
 
     private static TopicPartition nameOf(PartitionHealth partition) {
@@ -201,7 +201,7 @@ public final class RecoveryFinisher implements AutoCloseable {
     private void waitFor(String what) {
         if (!what.equals(awaited)) {
             awaited = what;
-            LOG.info("the recovery of the metadata quorum waits for {}", what);
+            LOG.info("the recovery of the metadata quorum is waiting for {}", what);
             progress.waitsFor(what);
         }
     }
@@ -213,7 +213,7 @@ public final class RecoveryFinisher implements AutoCloseable {
 
     @Override
     public void close() {
-        finished.completeExceptionally(new IllegalStateException("the node stops"));
+        finished.completeExceptionally(new IllegalStateException("the node is stopping"));
         thread.interrupt();
     }
 }

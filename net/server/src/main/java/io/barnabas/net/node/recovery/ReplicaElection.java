@@ -106,7 +106,7 @@ record ReplicaElection(Broker broker) {
                         ? ", which holds no records"
                         : ", which ends at offset " + chosen.end().offset())
                 + chosen.failure()
-                        .map(reason -> ". It has failed, and what cannot be read is lost: " + reason)
+                        .map(reason -> ". That replica has failed, and its unreadable records are lost: " + reason)
                         .orElse("");
         return broker.peers()
                 .ask(

@@ -56,8 +56,8 @@ final class SurvivorSearch implements RecoveryGate {
     @Override
     public void met(int node, RecoveryEpoch other) {
         if (other.isAfter(own) && other.admits(config.nodeId(), own)) {
-            otherRecovery.set("the cluster has had " + other + " already, as node " + node
-                    + " says, and this node is one of its survivors: start it");
+            otherRecovery.set("node " + node + " reports that the cluster has already completed " + other
+                    + ", and this node is one of the survivors: start this node");
         } else if (other.isAfter(own) || other.number() == own.number()) {
             otherRecovery.set(NodeRecovery.shutOut(config.nodeId(), other));
         } else if (own.admits(node, other)) {

@@ -28,9 +28,9 @@ public final class HiddenListener {
         if (listener.isWildcard() || listener.isLoopback() || !hasOthers || !isLoopback.test(listener.host())) {
             return Optional.empty();
         }
-        return Optional.of("nodes on other machines cannot reach this one at " + listener + ": here " + listener.host()
-                + " is an address of the machine itself (see /etc/hosts). Set raft.listener="
-                + listener.withHost("0.0.0.0") + ", or give the name its real address");
+        return Optional.of("nodes on other machines cannot reach this node at " + listener + ", because "
+                + listener.host() + " resolves to a loopback address here (see /etc/hosts). Set raft.listener="
+                + listener.withHost("0.0.0.0") + ", or map the name to the machine's real address");
     }
 
     private static boolean isLoopback(String host) {

@@ -86,9 +86,8 @@ final class KafkaSettings {
 
     private void translate() {
         if (broker.isControllerOnly()) {
-            problems.add(
-                    ROLES + "=controller is refused: every node stores records here, and those in quorum.voters vote as"
-                            + " well. Leave this one out, and name the others in " + VOTERS);
+            problems.add(ROLES + "=controller is not supported: every node stores records, and the nodes in"
+                    + " quorum.voters also vote. Remove this node, and list the other nodes in " + VOTERS);
         }
         settings.remove(ROLES);
         take(BROKER_ID).ifPresent(id -> settings.putIfAbsent(NodeKeys.NODE_ID.name(), id));
@@ -100,10 +99,10 @@ final class KafkaSettings {
                 continue;
             }
             if (key.startsWith("listener.name.") && key.endsWith(".ssl.client.auth") && !isOfController(key)) {
-                problems.add(
-                        key + " is refused: clients have no such listener; name one, or set ssl.client.auth for all");
+                problems.add(key + " is not valid: there is no such client listener; use the name of a client"
+                        + " listener, or set ssl.client.auth for all listeners");
             } else if (key.endsWith(INLINE_TRUST) && !isOfController(key) && wouldTrustOthers(key)) {
-                problems.add(key + " is refused: put the certificates into a file, and name it in "
+                problems.add(key + " is not supported: put the certificates into a file, and set its path in "
                         + key.replace(INLINE_TRUST, SecurityKeys.TRUST_STORE.name()));
             } else if (!NodeKeys.all().containsKey(key) || isForeignSelector(key)) {
                 settings.remove(key);
@@ -147,7 +146,8 @@ final class KafkaSettings {
         if (common.isPresent()) {
             settings.put(all, String.join(",", common.get()));
         } else {
-            unused.add("listener.name.*." + all + " (they differ, and all listeners have those of " + all + " here)");
+            unused.add(
+                    "listener.name.*." + all + " (the values differ, and Barnabas uses " + all + " for all listeners)");
         }
     }
 
@@ -210,7 +210,7 @@ final class KafkaSettings {
             settings.putIfAbsent(NodeKeys.QUORUM_VOTERS.name(), voters.get());
         } else if (broker.hasSeveralBootstrapServers()) {
             List<String> addresses = broker.bootstrapServers();
-            problems.add(BOOTSTRAP + " does not tell which node is where: set " + NodeKeys.QUORUM_VOTERS.name() + "="
+            problems.add(BOOTSTRAP + " does not include node ids: set " + NodeKeys.QUORUM_VOTERS.name() + "="
                     + Stream.iterate(1, id -> id + 1)
                             .limit(addresses.size())
                             .map(id -> id + "@" + addresses.get(id - 1))

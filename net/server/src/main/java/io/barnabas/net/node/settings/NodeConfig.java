@@ -183,7 +183,7 @@ public record NodeConfig(
         try {
             properties = PropertiesText.read(file);
         } catch (NoSuchFileException e) {
-            throw new IOException("there is no settings file " + file, e);
+            throw new IOException("the settings file " + file + " does not exist", e);
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {

@@ -71,7 +71,7 @@ final class NodeConfigReader {
         checkTogether();
         stopOnProblems();
         if (!unused.isEmpty()) {
-            warning.accept(source + ": without a meaning here: " + String.join(", ", unused));
+            warning.accept(source + ": ignored settings that do not apply to Barnabas: " + String.join(", ", unused));
         }
         leftOut.forEach(text -> warning.accept(source + ": " + text));
         return config();
@@ -131,7 +131,7 @@ final class NodeConfigReader {
                 problems.add("unknown key " + name + "; did you mean " + nearest
                         + "? Correct it, or remove it if it is not meant to restrict access");
             } else {
-                leftOut.add("unknown key " + name + " is left out; the nearest known one is " + nearest);
+                leftOut.add("unknown key " + name + " is ignored; the closest known key is " + nearest);
             }
         }
     }
@@ -143,8 +143,7 @@ final class NodeConfigReader {
             if (settings.containsKey(key.name())) {
                 key.validationError(settings.get(key.name())).ifPresent(problems::add);
             } else if (key.required() || key == NodeKeys.LOG_DIRS && !settings.containsKey(NodeKeys.LOG_DIR.name())) {
-                problems.add(
-                        key.name() + " is missing; allowed is " + key.type().allowed());
+                problems.add(key.name() + " is missing; expected " + key.type().allowed());
             }
         }
     }
@@ -152,7 +151,7 @@ final class NodeConfigReader {
     private void checkTogether() {
         List<Path> logDirs = logDirs();
         if (logDirs.stream().distinct().count() < logDirs.size()) {
-            refuse(NodeKeys.LOG_DIRS, "every directory may be named once");
+            refuse(NodeKeys.LOG_DIRS, "each directory may be listed only once");
         }
         checkListeners();
         NodeKeys.lockout(settings).ifPresent(problems::add);
@@ -166,23 +165,22 @@ final class NodeConfigReader {
         if (2L * get(NodeKeys.BROKER_HEARTBEAT_INTERVAL_MS) > get(NodeKeys.BROKER_SESSION_TIMEOUT_MS)) {
             refuse(
                     NodeKeys.BROKER_HEARTBEAT_INTERVAL_MS,
-                    "allowed is at most half of broker.session.timeout.ms=" + get(NodeKeys.BROKER_SESSION_TIMEOUT_MS));
+                    "expected at most half of broker.session.timeout.ms=" + get(NodeKeys.BROKER_SESSION_TIMEOUT_MS));
         }
         if (get(NodeKeys.LOG_INDEX_WRITE_BUFFER_BYTES) > get(NodeKeys.LOG_INDEX_CACHE_BYTES)) {
             refuse(
                     NodeKeys.LOG_INDEX_WRITE_BUFFER_BYTES,
-                    "allowed is at most log.index.cache.bytes=" + get(NodeKeys.LOG_INDEX_CACHE_BYTES));
+                    "expected at most log.index.cache.bytes=" + get(NodeKeys.LOG_INDEX_CACHE_BYTES));
         }
         TopicConfigs.validationError(Map.of(), settings)
-                .ifPresent(validationError ->
-                        problems.add("the defaults of topics do not go together: " + validationError));
+                .ifPresent(validationError -> problems.add("the topic defaults conflict: " + validationError));
     }
 
     private void checkListeners() {
         List<ListenerAddress> listeners = get(NodeKeys.LISTENERS);
         Set<String> names = namesOf(listeners);
         if (names.size() < listeners.size()) {
-            refuse(NodeKeys.LISTENERS, "every listener needs a name of its own");
+            refuse(NodeKeys.LISTENERS, "every listener needs a unique name");
         }
         for (String name : names) {
             if (protocolOf(name).isEmpty()) {
@@ -200,13 +198,12 @@ final class NodeConfigReader {
             if (listeners.stream().anyMatch(listener -> listener.address().isWildcard())) {
                 refuse(
                         NodeKeys.LISTENERS,
-                        "clients cannot connect to a host that stands for every interface; set"
-                                + " advertised.listeners too");
+                        "clients cannot connect to a wildcard address; set advertised.listeners too");
             }
         } else if (!namesOf(advertised.get()).equals(names) || advertised.get().size() != listeners.size()) {
             refuse(
                     NodeKeys.ADVERTISED_LISTENERS,
-                    "allowed are the names of listeners, each once: " + String.join(", ", names));
+                    "expected the names of the listeners, each at most once: " + String.join(", ", names));
         }
     }
 
@@ -222,33 +219,34 @@ final class NodeConfigReader {
     private void checkRaft() {
         List<Voter> voters = get(NodeKeys.QUORUM_VOTERS);
         if (voters.stream().map(Voter::nodeId).distinct().count() < voters.size()) {
-            refuse(NodeKeys.QUORUM_VOTERS, "every voter needs an id of its own");
+            refuse(NodeKeys.QUORUM_VOTERS, "every voter needs a unique id");
         }
         Optional<HostPort> metadata = metadataListener();
         if (metadata.isEmpty()) {
             problems.add("raft.listener is missing and node " + get(NodeKeys.NODE_ID)
-                    + " is not in quorum.voters; allowed is host:port");
+                    + " is not in quorum.voters; expected host:port");
             return;
         }
         HostPort partition = partitionListener(metadata.get());
         if (metadata.get().port() < 1 || partition.port() < 1 || partition.port() > 65_535) {
             problems.add("raft.listener=" + metadata.get() + " and partition.raft.listener=" + partition
-                    + " are refused; allowed are ports from 1 to 65535 that the other nodes know");
+                    + " are not valid; expected fixed ports from 1 to 65535");
         }
         if (metadata.get().port() == partition.port() && metadata.get().host().equals(partition.host())) {
-            problems.add("partition.raft.listener=" + partition + " is refused; allowed is another port than"
-                    + " raft.listener has");
+            problems.add("partition.raft.listener=" + partition
+                    + " is not valid; expected a different port from raft.listener");
         }
         problems.addAll(security.raftProblems(List.of(metadata.get(), partition)));
         if (metadataAddress(metadata.get()).isWildcard()) {
-            problems.add("raft.listener=" + metadata.get() + " is refused; allowed on a node that is not in"
-                    + " quorum.voters is the host that other nodes connect to");
+            problems.add(
+                    "raft.listener=" + metadata.get()
+                            + " is not valid; a node that is not in quorum.voters must use the host that other nodes connect to");
         }
     }
 
     private void checkOrder(Setting<Integer> min, Setting<Integer> max) {
         if (get(min) >= get(max)) {
-            refuse(min, "allowed is less than " + max.name() + "=" + get(max));
+            refuse(min, "expected less than " + max.name() + "=" + get(max));
         }
     }
 

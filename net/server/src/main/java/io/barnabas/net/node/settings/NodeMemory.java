@@ -41,11 +41,10 @@ public record NodeMemory(long heap, FrameMemory clients, FrameMemory nodes, Fram
     /** The shares in words, for the log. */
     @Override
     public String toString() {
-        return "heap " + megabytes(heap) + ": " + megabytes(clients.size())
-                + " for clients (the largest request may have "
-                + megabytes(clients.largestFrame()) + "), " + megabytes(nodes.size()) + " for batches of other nodes, "
-                + megabytes(quorum.size()) + " for the metadata quorum, " + megabytes(unpacking.size())
-                + " for unpacking, the rest for metadata, caches and code";
+        return "heap " + megabytes(heap) + ": " + megabytes(clients.size()) + " for clients (largest request: "
+                + megabytes(clients.largestFrame()) + "), " + megabytes(nodes.size())
+                + " for batches from other nodes, " + megabytes(quorum.size()) + " for the metadata quorum, "
+                + megabytes(unpacking.size()) + " for decompression, the rest for metadata, caches and code";
     }
 
     private static String megabytes(long bytes) {

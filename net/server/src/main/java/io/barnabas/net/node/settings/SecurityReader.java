@@ -44,23 +44,23 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
                             && SecurityKeys.CLIENT_AUTH.in(tls).equals("required");
             if (!asksWho && !isInsecure() && !listener.address().isLoopback()) {
                 problems.add("listeners=" + listener
-                        + " is refused: other machines reach it, and any of them may do everything."
-                        + " Make the cluster secure, which 'barnabas quorum format --secure' does, or say that it need not"
-                        + " be: " + SecurityKeys.INSECURE_LISTENERS.name() + "=true");
+                        + " is not allowed: other machines can reach it and would have full access without"
+                        + " authentication. Secure the cluster with 'barnabas quorum format --secure', or accept"
+                        + " the risk with " + SecurityKeys.INSECURE_LISTENERS.name() + "=true");
             }
             if (listener.hasLogins()
                     && !listener.isEncrypted()
                     && !isInsecure()
                     && get(SecurityKeys.MECHANISMS).contains(Mechanisms.PLAIN)) {
-                problems.add(SecurityKeys.MECHANISMS.name() + " with PLAIN is refused on " + listener
-                        + ", which would send passwords unencrypted; allowed is PLAIN with SASL_SSL");
+                problems.add(SecurityKeys.MECHANISMS.name() + " with PLAIN is not allowed on " + listener
+                        + ", which would send passwords unencrypted; use PLAIN with SASL_SSL");
             }
         }
         if (get(SecurityKeys.MECHANISMS).contains(Mechanisms.OAUTHBEARER)) {
             Stream.of(SecurityKeys.TOKEN_KEYS, SecurityKeys.TOKEN_ISSUER, SecurityKeys.TOKEN_AUDIENCE)
                     .filter(key -> !isSet(key))
                     .forEach(key -> problems.add(key.name()
-                            + " is missing, without which OAUTHBEARER would take tokens that are not meant for"
+                            + " is missing; without it, OAUTHBEARER would accept tokens that were not issued for"
                             + " this cluster"));
         }
         try {
@@ -74,9 +74,9 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
         http.forEach((key, address) -> {
             if (!address.isLoopback() && !consoleAsksWho && !isInsecure()) {
                 problems.add(key + "=" + address
-                        + " is refused: other machines reach it, and users do not have to"
-                        + " log in. Make the cluster secure, which 'barnabas quorum format --secure' does, or set "
-                        + SecurityKeys.INSECURE_LISTENERS.name() + "=true");
+                        + " is not allowed: other machines can reach it without authentication. Secure the cluster"
+                        + " with 'barnabas quorum format --secure', or set " + SecurityKeys.INSECURE_LISTENERS.name()
+                        + "=true");
             }
         });
         return problems;
@@ -87,15 +87,16 @@ record SecurityReader(Map<String, String> settings, Function<String, Path> path)
         List<String> problems = new ArrayList<>();
         List<Setting<String>> set = RAFT.stream().filter(this::isSet).toList();
         if (!set.isEmpty() && set.size() < RAFT.size()) {
-            problems.add(set.getFirst().refused(get(set.getFirst()), "allowed are all keys of raft.ssl or none"));
+            problems.add(set.getFirst().refused(get(set.getFirst()), "set either all raft.ssl keys or none"));
         }
         if (set.isEmpty() && !isInsecure()) {
             listeners.stream()
                     .filter(listener -> !listener.isLoopback())
                     .findFirst()
-                    .ifPresent(listener -> problems.add("the Raft listener " + listener + " is refused: other machines"
-                            + " reach it, and any of them may change everything. Set raft.ssl.*, which 'barnabas quorum"
-                            + " format --secure' does, or " + SecurityKeys.INSECURE_LISTENERS.name() + "=true"));
+                    .ifPresent(listener -> problems.add("the Raft listener " + listener
+                            + " is not allowed: other machines can reach it and could change all data. Set"
+                            + " raft.ssl.* ('barnabas quorum format --secure' does this), or set "
+                            + SecurityKeys.INSECURE_LISTENERS.name() + "=true"));
         }
         return problems;
     }

@@ -88,7 +88,7 @@ public final class DelegationTokens {
             question.scramCredential(new ScramFormatter(mechanism)
                     .generateCredential(Base64.getEncoder().encodeToString(hmac), mechanism.minIterations()));
         } catch (GeneralSecurityException e) {
-            throw new SaslException("this Java has no " + mechanism.mechanismName(), e);
+            throw new SaslException("this Java runtime does not support " + mechanism.mechanismName(), e);
         }
         question.tokenOwner(SecurityUtils.parseKafkaPrincipal(token.owner()).getName());
         question.tokenExpiryTimestamp(token.expiresMs());

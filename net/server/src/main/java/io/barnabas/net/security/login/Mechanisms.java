@@ -112,7 +112,7 @@ public final class Mechanisms {
                 try {
                     yield new ScramSaslServer(scram, Map.of(), passwords.forScram(scram, delegationTokens, claimed));
                 } catch (java.security.NoSuchAlgorithmException e) {
-                    throw new SaslException("this Java has no " + mechanism, e);
+                    throw new SaslException("this Java runtime does not support " + mechanism, e);
                 }
             }
         };

@@ -121,7 +121,7 @@ class PartitionBackupTest {
 
         assertThat(backup.isRebuilt()).isTrue();
         assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L, 4L, 6L);
-        assertThat(backup.gaps()).containsExactly(new Gap(5, 6, true, "no object has them"));
+        assertThat(backup.gaps()).containsExactly(new Gap(5, 6, true, "no object contains these records"));
     }
 
     @Test

@@ -179,7 +179,7 @@ class MovesUnderWayTest {
         assertThat(report().obstacles())
                 .singleElement()
                 .matches(obstacle -> obstacle.blocks(BalanceReport.Goal.DECOMMISSION))
-                .matches(obstacle -> obstacle.text().contains("the nodes [1] are down"));
+                .matches(obstacle -> obstacle.text().contains("nodes [1] are down"));
 
         cluster.restart(1);
         assertThat(report().moving().count()).isEqualTo(8);
@@ -193,7 +193,7 @@ class MovesUnderWayTest {
         cluster.after(MoveWatch.NODE_WAIT_MS).noteEnds();
         cluster.restart(2);
 
-        assertThat(report().obstacles()).anyMatch(obstacle -> obstacle.text().contains("is tried again"));
+        assertThat(report().obstacles()).anyMatch(obstacle -> obstacle.text().contains("is retried"));
         assertThat(cluster.after(Layout.RETRY_MS).plan().steps()).hasSize(8);
     }
 

@@ -46,12 +46,12 @@ class OrdersTest {
         isRefused(factor("smal", 2, false), "no topic 'smal'");
         isRefused(factor("small", 4, true), "the cluster has 3");
         isRefused(factor("small", 3, false), "--share-racks");
-        isRefused(factor("large", 3, true), "no other node has room");
+        isRefused(factor("large", 3, true), "no other node has enough disk space");
         isRefused(factor("strict", 1, false), "min.insync.replicas=2");
         assertThat(check(factor("small", 3, true)).plan().bytes()).isEqualTo(4 * GB);
 
         cluster.kill(3);
-        isRefused(factor("small", 3, true), "down, drained or do not answer (node 3)");
+        isRefused(factor("small", 3, true), "down, drained or unreachable (node 3)");
     }
 
     @Test
@@ -60,7 +60,7 @@ class OrdersTest {
 
         isRefused(decommission(9), "no node 9");
         isRefused(decommission(1, 2, 3), "no node would be left");
-        isRefused(decommission(1, 2), "every other node has a replica");
+        isRefused(decommission(1, 2), "every other node already has a replica");
         assertThat(check(decommission(1)).plan().steps()).hasSize(2);
     }
 

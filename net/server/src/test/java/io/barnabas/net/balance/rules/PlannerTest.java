@@ -51,7 +51,7 @@ class PlannerTest {
         cluster.topic("b", 8, 1, () -> ONE_GB);
         cluster.nodes(2, 3, 4).after(10_000);
         assertThat(cluster.settle()).isEmpty();
-        assertThat(obstacles(Obstacle.Kind.WAITING)).singleElement().asString().contains("begins in 20 seconds");
+        assertThat(obstacles(Obstacle.Kind.WAITING)).singleElement().asString().contains("starts in 20 seconds");
 
         assertThat(cluster.after(20_000).settle()).hasSize(9);
         assertThat(nodesOf("a")).containsExactly(1, 2, 3, 4);
@@ -91,7 +91,7 @@ class PlannerTest {
             cluster.kill(node);
             assertThat(cluster.after(HEAL_AFTER_MS - 1).settle()).isEmpty();
             assertThat(obstacles(Obstacle.Kind.WAITING).getFirst())
-                    .contains("Node " + node + " is away", "in 1 second");
+                    .contains("Node " + node + " is down", "in 1 second");
             cluster.restart(node);
             assertThat(cluster.after(60_000).settle()).isEmpty();
         }
@@ -122,7 +122,7 @@ class PlannerTest {
         assertThat(obstacles(Obstacle.Kind.BLOCKED))
                 .singleElement()
                 .asString()
-                .contains("a:0, a:1 cannot leave node 3", "start --join");
+                .contains("a:0, a:1 cannot be moved off node 3", "start --join");
 
         cluster.nodes(4).settle();
         assertThat(nodesOf("a")).containsExactly(1, 1, 2, 2, 4, 4);
@@ -137,7 +137,7 @@ class PlannerTest {
         cluster.carryOut();
         assertThat(cluster.after(60_000).settle()).isEmpty();
         assertThat(cluster.after(DAY_MS - 1).settle()).isEmpty();
-        assertThat(obstacles(Obstacle.Kind.NOTE).getFirst()).contains("placed by hand");
+        assertThat(obstacles(Obstacle.Kind.NOTE).getFirst()).contains("placed manually");
 
         cluster.set(1, NodeOverrides.DECOMMISSIONED, "true");
         assertThat(cluster.plan().steps()).hasSize(2);
@@ -158,7 +158,7 @@ class PlannerTest {
         assertThat(obstacles(Obstacle.Kind.NOTE))
                 .singleElement()
                 .asString()
-                .contains("traffic is uneven", "59 minutes");
+                .contains("Traffic is unbalanced", "59 minutes");
 
         assertThat(cluster.after(HOUR_MS).settle()).hasSize(2).allMatch(move -> move.reason() == Reason.TRAFFIC);
         assertThat(cluster.replicas("a", hot.getFirst())).isNotEqualTo(cluster.replicas("a", hot.getLast()));
@@ -192,7 +192,7 @@ class PlannerTest {
 
         cluster.mode = Mode.ALL;
         assertThat(cluster.after(DAY_MS).settle()).isEmpty();
-        assertThat(obstacles(Obstacle.Kind.NOTE).getFirst()).contains("node 1 has no room");
+        assertThat(obstacles(Obstacle.Kind.NOTE).getFirst()).contains("node 1 does not have enough disk space");
     }
 
     @Test
@@ -268,7 +268,7 @@ class PlannerTest {
         cluster.mode = Mode.OFF;
         assertThat(Planner.plan(cluster.picture().with(cluster.image, true)).obstacles())
                 .singleElement()
-                .matches(obstacle -> obstacle.text().contains("waits for node 3"));
+                .matches(obstacle -> obstacle.text().contains("is waiting for node 3"));
     }
 
     @Test

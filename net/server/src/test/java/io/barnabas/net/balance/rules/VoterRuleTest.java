@@ -96,7 +96,7 @@ class VoterRuleTest {
         cluster.kill(2);
         assertThat(Reporter.report(cluster.picture(), cluster.plan(), Set.of(1, 2, 3), 0)
                         .obstacles())
-                .anyMatch(obstacle -> !obstacle.isNote() && obstacle.text().contains("keeps its vote"));
+                .anyMatch(obstacle -> !obstacle.isNote() && obstacle.text().contains("is still a voter"));
     }
 
     @Test

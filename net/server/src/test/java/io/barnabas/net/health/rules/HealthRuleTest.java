@@ -41,7 +41,7 @@ class HealthRuleTest {
         assertThat(scene.text()).contains("partition recover clicks:0").doesNotContain("partition repair");
 
         scene.down(1);
-        assertThat(scene.text()).contains("Start node 1").doesNotContain("recover");
+        assertThat(scene.text()).contains("Start node 1").doesNotContain("partition recover");
     }
 
     @Test
@@ -87,7 +87,7 @@ class HealthRuleTest {
     void replicasThatStoppedOnADiskThatHasRoomAgainNeedOnlyARestart() {
         scene.topic("clicks", 3).size(50 * MB).stopped(3, Scene.NO_SPACE);
 
-        assertThat(scene.text()).contains("has been full", "restart node 3").doesNotContain("recover", "config set");
+        assertThat(scene.text()).contains("was full", "restart node 3").doesNotContain("recover", "config set");
     }
 
     @Test
@@ -103,18 +103,18 @@ class HealthRuleTest {
         assertThat(scene.verdict().findings())
                 .extracting(Finding::kind, Finding::severity)
                 .containsExactly(tuple(Finding.Kind.DISK_FULL, Severity.DEGRADED));
-        assertThat(scene.text()).contains("when 15.0 MB are free").doesNotContain("refused", "restart");
+        assertThat(scene.text()).contains("when 15.0 MB are free").doesNotContain("rejected", "restart");
 
         scene.disk(2, 2 * MB, SpaceStage.EXHAUSTED);
         assertThat(scene.verdict().findings()).extracting(Finding::severity).containsOnly(Severity.ERROR);
-        assertThat(scene.text()).contains("Producers are refused by clicks:0").containsOnlyOnce("followers wait");
+        assertThat(scene.text()).contains("Writes to clicks:0 are rejected").containsOnlyOnce("followers is paused");
     }
 
     @Test
     void aReplicaWhoseSyncFoundNoSpaceNeedsARepairAndNotOnlyRoom() {
         scene.topic("clicks", 1, 2, 3).stopped(3, Scene.NO_SPACE + "; " + ReplicaStatus.NEEDS_REPAIR);
 
-        assertThat(scene.text()).contains("partition repair").doesNotContain("has been full");
+        assertThat(scene.text()).contains("partition repair").doesNotContain("was full");
     }
 
     @Test
@@ -175,7 +175,7 @@ class HealthRuleTest {
 
         scene.topic("large", 1).set("follows", "restore:abc/large");
         assertThat(scene.verdict().status()).isEqualTo(Severity.ERROR);
-        assertThat(scene.text()).contains("is not finished, such as large", "--cluster abc");
+        assertThat(scene.text()).contains("is not finished (for example, large)", "--cluster abc");
     }
 
     @Test

@@ -22,7 +22,7 @@ class RedundancyFindingsTest {
         scene.balancing(Balancing.HEALING);
         assertThat(scene.verdict().status()).isEqualTo(Severity.WARNING);
         assertThat(scene.text())
-                .contains("adds voters by itself", "balance.voters")
+                .contains("adds voters automatically", "balance.voters")
                 .doesNotContain("config set");
     }
 

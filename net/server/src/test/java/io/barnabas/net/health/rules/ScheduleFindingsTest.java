@@ -25,7 +25,7 @@ class ScheduleFindingsTest {
                 .extracting(Finding::text)
                 .containsExactly(
                         "The delivery of scheduled records to topic orders is 45 s behind: a transaction is open.",
-                        "Topic orders has refused 2 scheduled records.");
+                        "Topic orders has rejected 2 scheduled records.");
         assertThat(findings(new ScheduleCondition(0, 0, 9, 0, true, "the index has failed")))
                 .extracting(Finding::text)
                 .containsExactly(

@@ -70,7 +70,7 @@ class DataDirectoriesTest {
 
         assertThatThrownBy(() -> open(config))
                 .isInstanceOf(DataDirectoryException.class)
-                .hasMessageContaining(home.resolve("b") + " was written by a build from before the first release")
+                .hasMessageContaining(home.resolve("b") + " was written by a pre-release build")
                 .hasMessageContaining("barnabas follow");
         assertThat(files()).isEqualTo(before);
 

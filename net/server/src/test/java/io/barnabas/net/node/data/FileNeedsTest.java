@@ -9,17 +9,17 @@ class FileNeedsTest {
     @Test
     void itSaysWhatTheNodeNeeds() {
         assertThat(new FileNeeds(200, 1_000, 250).obstacle())
-                .contains(
-                        "the limit of open files is 200, and this node needs 1250 for its 1000 log segments and itself;"
-                                + " raise it to 2000 (ulimit -n, or LimitNOFILE= of a service)");
+                .contains("the open file limit is 200, but this node needs 1250 for its 1000 log segments"
+                        + " and its other files; raise it to 2000 (ulimit -n, or LimitNOFILE= in a systemd" + " unit)");
         assertThat(new FileNeeds(1_250, 1_000, 250).obstacle()).isEmpty();
     }
 
     @Test
     void itSaysHowManyClientsCanConnect() {
         assertThat(new FileNeeds(4_096, 0, 300).warning(10_000))
-                .contains("the limit of open files is 4096, so about 2772 clients can be connected, and not"
-                        + " max.connections=10000; raise it to 16000 (ulimit -n, or LimitNOFILE= of a service)");
+                .contains("the open file limit is 4096, which allows about 2772 client connections instead"
+                        + " of max.connections=10000; raise it to 16000 (ulimit -n, or LimitNOFILE= in a"
+                        + " systemd unit)");
         assertThat(new FileNeeds(1_000_000, 5_000, 300).warning(10_000)).isEmpty();
     }
 

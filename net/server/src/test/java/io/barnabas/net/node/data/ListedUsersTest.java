@@ -76,7 +76,7 @@ class ListedUsersTest {
                 .hasMessageContaining("SASL_SSL and INSIDE the same users");
         assertThatThrownBy(() -> leave(Map.of("client.users", "anna"), "", "A")).hasMessageContaining("0 for 1");
         assertThatThrownBy(() -> leave(Map.of(KEY, PLAIN + "user_anna=hidden words;"), "", "SASL_SSL"))
-                .hasMessageContaining("is no JAAS entry")
+                .hasMessageContaining("is not a valid JAAS entry")
                 .hasMessageNotContaining("words");
     }
 }

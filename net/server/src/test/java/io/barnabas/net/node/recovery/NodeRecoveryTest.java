@@ -91,7 +91,7 @@ class NodeRecoveryTest {
         addReplica();
         files.setPending(WITHOUT_IT);
         for (int attempt = 0; attempt < 2; attempt++) {
-            assertThatThrownBy(this::start).hasMessageContaining("node 1 was shut out");
+            assertThatThrownBy(this::start).hasMessageContaining("node 1 was excluded");
         }
         Utils.delete(home.resolve("second/partitions").toFile());
         assertThat(start()).isEqualTo(WITHOUT_IT);

@@ -119,7 +119,7 @@ class KafkaSettingsTest {
                         .problems())
                 .singleElement()
                 .asString()
-                .contains("every node stores records here");
+                .contains("every node stores records");
         assertThatThrownBy(() -> read(SERVER, Map.of("controller.quorum.bootstrap.servers", "one:9093,two:9093")))
                 .hasMessageContaining("set quorum.voters=1@one:9093,2@two:9093");
         assertThatThrownBy(() -> read(SERVER, Map.of("listener.name.external.ssl.client.auth", "required")))
@@ -135,7 +135,7 @@ class KafkaSettingsTest {
                 "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512",
                 "listener.name.sasl.ssl.sasl.enabled.mechanisms", "SCRAM-SHA-512"));
         assertThat(KafkaSettings.of(given).problems()).isEmpty();
-        assertThat(KafkaSettings.of(given).unused()).singleElement().asString().contains("they differ");
+        assertThat(KafkaSettings.of(given).unused()).singleElement().asString().contains("the values differ");
         assertThat(KafkaSettings.of(given).settings()).containsEntry("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512");
 
         given.put("listener.name.inside.sasl.enabled.mechanisms", "SCRAM-SHA-512");
@@ -148,7 +148,7 @@ class KafkaSettingsTest {
     void authoritiesInTheSettingsAreNotReplacedByThoseOfTheJvm() {
         assertThatThrownBy(() ->
                         read(SERVER, Map.of("ssl.client.auth", "required", "ssl.truststore.certificates", "-----")))
-                .hasMessageContaining("name it in ssl.truststore.location");
+                .hasMessageContaining("set its path in ssl.truststore.location");
     }
 
     @Test

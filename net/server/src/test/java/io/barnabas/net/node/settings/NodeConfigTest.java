@@ -277,20 +277,20 @@ class NodeConfigTest {
             node.id | -1 | a whole number from 0
             node.id | one | a whole number from 0
             log.dirs | /a,,/b | a directory
-            log.dirs | /a,/b,/c/../a | may be named once
+            log.dirs | /a,/b,/c/../a | may be listed only once
             log.dir | /a,/b | one directory
             metadata.log.dir | /a,/b | one directory
             listeners | 127.0.0.1:9092 | NAME://host:port
             listeners | PLAINTEXT://:9092 | NAME://host:port
             listeners | PLAINTEXT://127.0.0.1:0 | NAME://host:port
             listeners | PLAINTEXT://127.0.0.1:70000 | NAME://host:port
-            listeners | PLAINTEXT://a:1,PLAINTEXT://b:2 | a name of its own
+            listeners | PLAINTEXT://a:1,PLAINTEXT://b:2 | a unique name
             listeners | INSIDE://127.0.0.1:9092 | listener.security.protocol.map
             listeners | SSL://127.0.0.1:9092 | ssl.keystore.location
             sasl.enabled.mechanisms | NTLM | SCRAM-SHA-256
             super.users | anna | User:name
             listeners | PLAINTEXT://0.0.0.0:9092 | set advertised.listeners
-            advertised.listeners | OTHER://host:9092 | the names of listeners, each once: PLAINTEXT
+            advertised.listeners | OTHER://host:9092 | the names of the listeners, each at most once: PLAINTEXT
             advertised.listeners | PLAINTEXT://0.0.0.0:9092 | NAME://host:port
             listener.security.protocol.map | INSIDE:TLS | PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL
             num.partitions | 0 | a whole number from 1
@@ -312,12 +312,12 @@ class NodeConfigTest {
             log.flush | never | sync or async
             connections.max.idle.ms | 10s | a whole number of 1 or more
             quorum.voters | node1:9192 | ID@host:port
-            quorum.voters | 1@a:1,1@b:2 | an id of its own
+            quorum.voters | 1@a:1,1@b:2 | a unique id
             raft.listener | 9192 | host:port
-            partition.raft.listener | 10.0.0.1:9192 | another port than
+            partition.raft.listener | 10.0.0.1:9192 | a different port from
             partition.raft.listener | 10.0.0.1:0 | ports from 1 to 65535
-            raft.ssl.certificate.chain.location | node.crt | all keys of raft.ssl or none
-            raft.ssl.private.key.location | node.key | all keys of raft.ssl or none
+            raft.ssl.certificate.chain.location | node.crt | all raft.ssl keys or none
+            raft.ssl.private.key.location | node.key | all raft.ssl keys or none
             broker.heartbeat.interval.ms | 5000 | at most half of broker.session.timeout.ms=3000
             metadata.election.timeout.min.ms | 1000 | less than metadata.election.timeout.max.ms=1000
             partition.node.timeout.ms | 10 | a whole number from 100
@@ -386,7 +386,7 @@ class NodeConfigTest {
                 .singleElement()
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .asString()
-                .contains("unknown key " + key + " is left out; the nearest known one is ");
+                .contains("unknown key " + key + " is ignored; the closest known key is ");
     }
 
     @ParameterizedTest
@@ -435,7 +435,7 @@ class NodeConfigTest {
                 .containsExactly(directory.toAbsolutePath().resolve("data"));
         assertThatThrownBy(() -> NodeConfig.read(directory.resolve("missing")))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("there is no settings file");
+                .hasMessageContaining("does not exist");
     }
 
     @Test

@@ -47,8 +47,8 @@ public record FailoverRule(
         List<String> losses = new ArrayList<>();
         losses.add(missingRecords(rows));
         losses.add(recentRecords());
-        losses.add(
-                "Transactions that span partitions may be incomplete here, because each partition is copied on its own.");
+        losses.add("Transactions that span partitions may be incomplete here, because each partition is"
+                + " mirrored independently.");
         problems(false).forEach(losses::add);
         if (before.state() == LinkStatus.State.PAUSED) {
             losses.add("It is unknown whether there are topics that the link could not mirror.");
@@ -187,7 +187,8 @@ public record FailoverRule(
             sentences.add("The number of missing records is unknown for " + Words.some(unknown) + ".");
         }
         return sentences.isEmpty()
-                ? "All records that the source was known to have are here, but it may have taken more."
+                ? "All records that the source was known to have are here, but the source may have"
+                        + " accepted more since."
                 : String.join(" ", sentences);
     }
 
@@ -196,9 +197,11 @@ public record FailoverRule(
         Long contactMs = before.contactAgeMs();
         return (lagMs == null
                         ? "It is unknown when this cluster last had all records of the source, so records of any age may be missing."
-                        : "Records that the source took in the last " + LinkWords.time(lagMs)
+                        : "Records that the source accepted in the last " + LinkWords.time(lagMs)
                                 + " before the failover may be missing.")
-                + (contactMs == null ? "" : " The source last answered " + LinkWords.time(contactMs) + " before it.");
+                + (contactMs == null
+                        ? ""
+                        : " The source last responded " + LinkWords.time(contactMs) + " before the failover.");
     }
 
     /** @param isDrained whether the problems that only delay the copying are over */
@@ -211,13 +214,15 @@ public record FailoverRule(
 
     private List<String> otherSubjects() {
         List<String> sentences = new ArrayList<>();
-        sentences.add(age("topics", "Topics, partitions and settings") + "; those that were added since are missing.");
-        sentences.add(age("groups", "Group offsets") + "; consumers read again what they have processed since.");
+        sentences.add(
+                age("topics", "Topics, partitions and settings") + "; any that were added since then are missing.");
+        sentences.add(age("groups", "Group offsets")
+                + "; consumers will reprocess the records that they have consumed since then.");
         sentences.add(age("users", "Users") + "; " + age("acls", "ACLs") + "; " + age("quotas", "quotas") + ".");
         if (before.ageMs().containsKey("schemas")) {
             sentences.add(age("schemas", "Schemas")
-                    + "; records may refer to schemas that have not arrived. The registry here"
-                    + " skips ids, so that theirs are not assigned again.");
+                    + "; records may refer to schemas that have not arrived. This cluster's registry skips a range"
+                    + " of ids, so that the ids of those schemas are not reused.");
         }
         return sentences;
     }

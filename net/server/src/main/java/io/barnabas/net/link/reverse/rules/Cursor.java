@@ -32,7 +32,7 @@ final class Cursor {
             // A leader that does not know yet that it was deposed shows a shorter log.
             if (chunk.end() < knownEnd || (chunk.next() <= offset && offset < chunk.end())) {
                 throw new IOException(
-                        "the records from offset " + offset + " on are committed, but cannot be read yet");
+                        "the records from offset " + offset + " onward are committed, but cannot be read yet");
             }
             knownEnd = chunk.end();
         }

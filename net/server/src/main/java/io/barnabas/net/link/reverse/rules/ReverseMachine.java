@@ -101,7 +101,7 @@ public final class ReverseMachine {
         return switch (steps.truncationPoint(partition, offset)) {
             case TruncationPoint.NotReady(String reason) ->
                 throw new Blocked(name(partition) + " is not ready (" + reason
-                        + "); if that lasts, see 'barnabas status' on the old cluster");
+                        + "); if this persists, run 'barnabas status' on the old cluster");
             // A leader with other metadata may still accept records, or may not have truncated its log yet.
             case Found found
             when found.generation() != fork(partition).generation() ->

@@ -62,14 +62,14 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
         }
         Optional<Link> present = image.links().named(name);
         if (present.filter(own -> own.id().equals(reversingId(link.id()))).isPresent()) {
-            return Optional.of(
-                    "link '" + name + "' was reversed already, and has since failed over to this cluster, which is"
-                            + " the primary now; run the command against this cluster");
+            return Optional.of("link '" + name
+                    + "' was already reversed and has since failed over to this cluster, which is now the"
+                    + " primary; run the command against this cluster");
         }
         if (link.topics().isEmpty()) {
-            return Optional.of(
-                    "link '" + name + "' has no fork offsets: it was reversed already, or had no topics; make a"
-                            + " standby with 'barnabas link create'");
+            return Optional.of("link '" + name
+                    + "' has no fork offsets: it was already reversed, or had no topics; create a standby"
+                    + " with 'barnabas link create'");
         }
         return LinkRules.levelError(image).or(() -> LinkRules.creationError(image, name, Link.State.REVERSING));
     }
@@ -109,20 +109,22 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
                 .filter(name -> isSelected.test(name) && !primary.containsKey(name))
                 .toList();
         if (!hidden.isEmpty()) {
-            plan.refusals.add("the new primary does not show " + Words.some(hidden) + " to the user of --source-config;"
-                    + " allow that user READ and DESCRIBE_CONFIGS on the topics there, or leave them out with --topic");
+            plan.refusals.add("the user of --source-config cannot see " + Words.some(hidden)
+                    + " on the new primary; allow that user READ and DESCRIBE_CONFIGS on the topics there, or"
+                    + " exclude them with --topic");
         }
         overwritten.stream()
                 .filter(name -> !mirrored.containsKey(name) || image.topic(name).isEmpty())
                 .forEach(
                         name -> plan.refusals.add("--overwrite " + name + " is not a selected topic of both clusters"));
         plan.note(
-                "Only on the new primary, and copied in full",
+                "These topics exist only on the new primary, and are copied in full",
                 mirrored.keySet().stream()
                         .filter(name -> image.topic(name).isEmpty())
                         .toList());
         plan.note(
-                "Only on the old cluster, and left as they are (never mirrored, or deleted on the new primary)",
+                "These topics exist only on the old cluster, and are left unchanged (never mirrored, or"
+                        + " deleted on the new primary)",
                 image.topics().keySet().stream()
                         .filter(name -> isSelected.test(name)
                                 && !mirrored.containsKey(name)
@@ -151,17 +153,17 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
         Optional<Link> owner = image.links().owner(here.id());
         if (owner.isPresent()) {
             refusals.add(topic + " is a mirror topic of link '" + owner.get().name()
-                    + "' on the old cluster; leave it out with --topic");
+                    + "' on the old cluster; exclude it with --topic");
         } else if (!follows.isEmpty() && !followsPrimary) {
-            refusals.add(topic + " on the old cluster is a copy of something else (" + Link.FOLLOWS + "=" + follows
-                    + "); leave it out with --topic, or delete it there");
+            refusals.add(topic + " on the old cluster is a copy of a different topic (" + Link.FOLLOWS + "=" + follows
+                    + "); exclude it with --topic, or delete it there");
         } else if (fork.isEmpty() && !isCopy && !isOverwritten) {
-            refusals.add(topic + " " + whyAnother(forked, primaryId) + "; --overwrite " + here.name()
-                    + " saves the old cluster's records and replaces them, or leave it out with --topic");
+            refusals.add(topic + " " + whyAnother(forked, primaryId) + "; use --overwrite " + here.name()
+                    + " to save and then replace the old cluster's records, or exclude the topic with --topic");
         } else if (here.partitions().size() > there.partitions()) {
             refusals.add(topic + " has " + here.partitions().size() + " partitions on the old cluster and "
-                    + there.partitions() + " on the new primary; add the others there with 'barnabas topic"
-                    + " add-partitions'");
+                    + there.partitions()
+                    + " on the new primary; add the missing partitions there with 'barnabas topic add-partitions'");
         } else {
             List<Long> offsets = fork.map(LinkView.Topic::forkOffsets).orElse(List.of());
             topics.put(here.id(), new MirrorTopic(primaryId, 0, offsets));
@@ -218,7 +220,8 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
         return forked.map(known -> kafkaId(known.id()).toString().equals(primaryId)
                         ? "was deleted and created again on the old cluster"
                         : "was deleted and created again on the new primary")
-                .orElse("exists on both clusters, but the new primary's is not a mirror of the old cluster's");
+                .orElse("exists on both clusters, but the topic on the new primary is not a mirror of the topic"
+                        + " on the old cluster");
     }
 
     private void note(String heading, List<String> names) {

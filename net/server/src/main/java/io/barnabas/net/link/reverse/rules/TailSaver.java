@@ -187,8 +187,9 @@ final class TailSaver {
                 throw new Blocked("the replicas of " + ReverseMachine.name(partition) + " have changed");
             }
             steps.appendLost(partition, List.copyOf(batch));
-            Cursor stored =
-                    new Cursor(steps.lost(partition).orElseThrow(() -> new Blocked("the lost topic is gone")), 0);
+            Cursor stored = new Cursor(
+                    steps.lost(partition).orElseThrow(() -> new Blocked("the topic for the lost records was deleted")),
+                    0);
             for (LogRecord record : batch) {
                 if (!stored.has(record)) {
                     throw new Blocked(

@@ -29,7 +29,7 @@ public final class GapProblems {
                                 + gap.partition())
                         .collect(Collectors.joining(", "))
                 + (gaps.size() > NAMED
-                        ? ", and " + (gaps.size() - NAMED) + " more ranges, which the nodes have logged"
+                        ? ", and " + (gaps.size() - NAMED) + " more ranges, which are listed in the nodes' logs"
                         : "");
         String clear = "'barnabas link clear-gaps " + link + "' removes this message.";
         return switch (gaps.getFirst().cause()) {
@@ -37,16 +37,15 @@ public final class GapProblems {
                 new LinkProblem(
                         LinkProblem.Kind.GAP,
                         "The source deleted records before they were mirrored: " + ranges + ".",
-                        "Mirroring went on after them. Give the source a retention that is longer than an outage of the link. "
-                                + clear);
+                        "Mirroring continued after the gap. Set the retention at the source longer than"
+                                + " any expected outage of the link. " + clear);
             case COMPACTION ->
                 new LinkProblem(
                         LinkProblem.Kind.GAP,
                         "The link was behind for longer than delete.retention.ms while the source compacted " + ranges
                                 + ", so this cluster may still have keys that were deleted there.",
-                        "Before a failover, 'barnabas topic delete " + topic
-                                + "' here has the topic mirrored from the start." + " If such keys do no harm, "
-                                + clear);
+                        "Before a failover, run 'barnabas topic delete " + topic
+                                + "' here to mirror the topic again from the start. If such keys do no harm, " + clear);
         };
     }
 }

@@ -37,8 +37,8 @@ public final class LinkStatusRule {
 
     private static final LinkProblem NO_LEADER = new LinkProblem(
             LinkProblem.Kind.NO_LEADER,
-            "Mirror partitions have no leader in this cluster, or their leader does not answer.",
-            "If this lasts, 'barnabas status' says why.");
+            "Mirror partitions have no leader in this cluster, or their leader does not respond.",
+            "If this persists, run 'barnabas status' to find the cause.");
 
     private record Key(UUID topicId, int partition) {}
 

@@ -24,7 +24,7 @@ public final class LinkWords {
 
     /** Returns, for example, {@code 2.0 s ago}. */
     public static String age(@Nullable Long ms) {
-        return ms == null ? "not yet" : time(ms) + " ago";
+        return ms == null ? "never" : time(ms) + " ago";
     }
 
     /** Returns how far a link is behind, such as {@code 0.4 s and 120 records behind}. */
@@ -35,7 +35,7 @@ public final class LinkWords {
         boolean isSilent = (contactMs != null && contactMs >= SHORT_MS)
                 || link.state() == LinkStatus.State.PAUSED
                 || link.problems().stream().anyMatch(problem -> problem.kind() == LinkProblem.Kind.SOURCE_UNREACHABLE);
-        String contact = isSilent && contactMs != null ? "; the source last answered " + age(contactMs) : "";
+        String contact = isSilent && contactMs != null ? "; the source last responded " + age(contactMs) : "";
         if (records == null) {
             return (lagMs == null ? "lag unknown" : time(lagMs) + " and an unknown number of records behind") + contact;
         }
@@ -48,6 +48,6 @@ public final class LinkWords {
     public static String text(LinkStatus.Problem problem) {
         return problem.partitions().isEmpty()
                 ? problem.text()
-                : problem.text() + " This concerns " + Words.some(problem.partitions()) + ".";
+                : problem.text() + " Affected: " + Words.some(problem.partitions()) + ".";
     }
 }

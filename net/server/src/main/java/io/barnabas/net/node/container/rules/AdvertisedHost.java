@@ -26,13 +26,14 @@ record AdvertisedHost(Address address, boolean isPortAssumed) {
                 Listeners.byName(Listeners.parse(settings, Listeners.BOUND)).get(Listeners.PLAINTEXT);
         if (bound == null) {
             storage.refuseNewNode(settings.variableOf(settings.has(HOST) ? HOST : PORT)
-                    + " is for a listener named PLAINTEXT, and there is none: give the addresses in "
+                    + " applies to a listener named PLAINTEXT, which does not exist; set the addresses in "
                     + settings.prefix() + "ADVERTISED_LISTENERS");
             return Optional.empty();
         }
         if (!settings.has(PORT) && !bound.port().equals(port)) {
-            environment.warn("clients are sent to port " + port + ", as by Kafka, although the listener has "
-                    + bound.port() + "; " + settings.prefix() + "ADVERTISED_PORT changes that");
+            environment.warn(
+                    "port " + port + " is advertised to clients, as Kafka would do, although the listener uses port "
+                            + bound.port() + "; set " + settings.prefix() + "ADVERTISED_PORT to change this");
         }
         String advertisedPort = takePort(settings, PORT, port);
         return Optional.of(new AdvertisedHost(new Address(takeHost(settings, bound), advertisedPort), isPortAssumed));
@@ -58,8 +59,8 @@ record AdvertisedHost(Address address, boolean isPortAssumed) {
             return "[" + host + "]";
         }
         if (!host.matches("[A-Za-z0-9._-]+|\\[[0-9A-Fa-f.:]+]")) {
-            throw new RefusalException(settings.variableOf(HOST) + " gives '" + host
-                    + "', which is not a host; expected a name or an address, without a port");
+            throw new RefusalException(settings.variableOf(HOST) + " is '" + host
+                    + "', which is not a valid host; expected a name or an address, without a port");
         }
         return host;
     }

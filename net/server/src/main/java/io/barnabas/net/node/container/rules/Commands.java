@@ -18,7 +18,8 @@ final class Commands {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("_\\{([A-Z_]+_COMMAND)}");
     private static final String ADVICE =
-            "; the image has no docker, curl, wget, route or ip: write the value itself, or use another command";
+            "; the image does not include docker, curl, wget, route or ip: set the value directly, or"
+                    + " use another command";
 
     private final Environment environment;
     private final Map<String, String> outputs = new HashMap<>();
@@ -52,7 +53,7 @@ final class Commands {
         }
         if (output.chars().anyMatch(Character::isWhitespace)) {
             throw new RefusalException(
-                    name + " printed several words, '" + output.replace('\n', ' ') + "': let it print one");
+                    name + " printed several words, '" + output.replace('\n', ' ') + "'; expected a single word");
         }
         return output;
     }
@@ -64,12 +65,12 @@ final class Commands {
         while (placeholder.find()) {
             String name = placeholder.group(1);
             if (!NAMES.contains(name)) {
-                throw new RefusalException(variable + " has " + placeholder.group()
-                        + ", which is not a placeholder; expected _{HOSTNAME_COMMAND} or _{PORT_COMMAND}");
+                throw new RefusalException(variable + " contains " + placeholder.group()
+                        + ", which is not a valid placeholder; expected _{HOSTNAME_COMMAND} or _{PORT_COMMAND}");
             }
             if (!isSet(name)) {
-                throw new RefusalException(variable + " has " + placeholder.group() + ", but " + name
-                        + " is not set: set it, or write the value itself");
+                throw new RefusalException(variable + " contains " + placeholder.group() + ", but " + name
+                        + " is not set: set it, or replace the placeholder with the value");
             }
             placeholder.appendReplacement(filled, Matcher.quoteReplacement(output(name)));
         }

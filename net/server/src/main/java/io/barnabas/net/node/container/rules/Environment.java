@@ -106,8 +106,8 @@ final class Environment {
     }
 
     private RefusalException unreadable(String file, String namedBy) {
-        return new RefusalException(namedBy + " names " + file + ", which user " + container.user()
-                + " cannot read: mount it there, readable for that user");
+        return new RefusalException(namedBy + " refers to " + file + ", which user " + container.user()
+                + " cannot read: mount the file there and make it readable for that user");
     }
 
     /** The files that were read here, which no setting names. */

@@ -111,8 +111,9 @@ final class KeyStores {
                             .equals("required")
                     && !settings.has(TRUST_STORE)
                     && !settings.has(keyOf(name, TRUST_STORE))) {
-                throw new RefusalException("the listener " + name + " asks for certificates: mount kafka.truststore."
-                        + type + " beside the key store, or set KAFKA_TLS_CLIENT_AUTH=none");
+                throw new RefusalException(
+                        "the listener " + name + " requests client certificates: mount kafka.truststore." + type
+                                + " next to the key store, or set KAFKA_TLS_CLIENT_AUTH=none");
             }
         }
     }

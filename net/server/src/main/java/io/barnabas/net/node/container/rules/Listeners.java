@@ -59,8 +59,8 @@ final class Listeners {
             if (entry.matches()) {
                 listeners.add(new Listener(entry.group(1).toUpperCase(Locale.ROOT), Address.of(entry.group(2))));
             } else if (!item.isEmpty()) {
-                throw new RefusalException(settings.variableOf(key) + " has '" + item
-                        + "': allowed is NAME://HOST:PORT, with commas between");
+                throw new RefusalException(settings.variableOf(key) + " contains '" + item
+                        + "', which is not a valid listener; expected a comma-separated list of NAME://HOST:PORT");
             }
         }
         return listeners;

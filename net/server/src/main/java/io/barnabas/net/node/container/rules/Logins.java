@@ -44,8 +44,9 @@ final class Logins {
             return Optional.empty();
         }
         if (settings.broker().commonMechanisms().isEmpty()) {
-            storage.refuseNewNode("the listed users are not taken, since they could log in at every listener with"
-                    + " SASL: give all the same mechanisms");
+            storage.refuseNewNode(
+                    "the listed users are not created, because they could authenticate on every SASL listener:"
+                            + " configure the same mechanisms for all SASL listeners");
             return Optional.empty();
         }
         return read(lists, listeners);
@@ -77,8 +78,8 @@ final class Logins {
     private void warnOfNoUsers(String listener) {
         String mechanisms = settings.get(MECHANISMS);
         if (storage.isNewNode() && !mechanisms.contains("GSSAPI") && !mechanisms.contains("OAUTHBEARER")) {
-            environment.warn("nobody can log in at " + listener + " of a new cluster: name users in"
-                    + " KAFKA_CLIENT_USERS and KAFKA_CLIENT_PASSWORDS, with commas between");
+            environment.warn("no user could authenticate on " + listener
+                    + " of a new cluster: set KAFKA_CLIENT_USERS and KAFKA_CLIENT_PASSWORDS to comma-separated lists");
         }
     }
 
@@ -88,8 +89,8 @@ final class Logins {
             return Optional.of(new Outcome.Users(users, storage.metadataDirectory(), storage.isNewNode()));
         } catch (SecurityException e) {
             // The parser's message may quote a password.
-            storage.refuseNewNode(
-                    jaasFile() + " is no JAAS file: write KafkaServer { MODULE required user_NAME=\"PASSWORD\"; };");
+            storage.refuseNewNode(jaasFile() + " is not a valid JAAS file; expected KafkaServer { MODULE required"
+                    + " user_NAME=\"PASSWORD\"; };");
         } catch (IllegalArgumentException e) {
             storage.refuseNewNode(String.valueOf(e.getMessage()));
         }

@@ -16,7 +16,7 @@ final class Protection {
 
     private static final String INSECURE = "insecure.listeners";
     private static final String RAFT_LISTENER = "raft.listener";
-    private static final String NOT_PROTECTED = " does not hold for the ports between nodes";
+    private static final String NOT_PROTECTED = " does not apply to the ports between nodes";
 
     private final Environment environment;
     private final Settings settings;
@@ -38,15 +38,15 @@ final class Protection {
             markers = keepInsideContainer(asked.get(), quorum);
         } else if (asked.isPresent()) {
             storage.refuseNewNode(asked.get() + NOT_PROTECTED + ": add " + settings.variableOf(INSECURE)
-                    + "=true to each broker to leave these open in the containers' network, or protect them with"
-                    + " raft.ssl.*"
+                    + "=true to each broker to leave these ports open in the container network, or protect them"
+                    + " with raft.ssl.*"
                     + quorum.ifControllersOnly()
-                            .map(advice -> "; and if the voters are only controllers, " + advice)
+                            .map(advice -> "; if the voters are controller-only nodes, " + advice)
                             .orElse(""));
         }
         if (quorum.ifControllersOnly().isPresent() && !environment.container().exists(environment.startedMarker())) {
-            environment.warn("this broker waits for " + quorum.voters()
-                    + "; if they are only controllers, which do not start here, "
+            environment.warn("this broker is waiting for " + quorum.voters()
+                    + "; if those are controller-only nodes, which Barnabas does not start, "
                     + quorum.ifControllersOnly().get());
         }
         settings.putDefault(INSECURE, "true");
@@ -72,12 +72,12 @@ final class Protection {
         // A node of an earlier version of the image may have brokers without a vote beside it.
         if (!storage.isNewNode() && !environment.container().exists(beganAlone)) {
             environment.warn(
-                    asked + NOT_PROTECTED + ", which are open in the containers' network; raft.ssl.* protects them");
+                    asked + NOT_PROTECTED + ", which are open in the container network; protect them with raft.ssl.*");
         } else if (!settings.has(RAFT_LISTENER)) {
             Address address = listeners.controllerAddress().orElse(Address.of(quorum.voters()));
             settings.put(RAFT_LISTENER, "127.0.0.1:" + address.port());
-            environment.warn(
-                    asked + NOT_PROTECTED + ", so they stay inside this container; further nodes need raft.ssl.*");
+            environment.warn(asked + NOT_PROTECTED
+                    + ", so they are reachable only inside this container; to add nodes, set raft.ssl.*");
         }
         return storage.isNewNode() ? List.of(beganAlone) : List.of();
     }

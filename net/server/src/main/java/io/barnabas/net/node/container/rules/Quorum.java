@@ -21,9 +21,10 @@ record Quorum(String voters, boolean isAlone, Optional<String> ifControllersOnly
 
     static void requireBroker(Settings settings) {
         if (settings.broker().isControllerOnly()) {
-            throw new RefusalException("there are no nodes that are only controllers: remove these services and the"
-                    + " depends_on that name them, and set " + settings.variableOf(VOTERS)
-                    + " of each broker to the brokers, as their logs show");
+            throw new RefusalException(
+                    "Barnabas has no controller-only nodes: remove these services and the depends_on entries"
+                            + " that refer to them, and set " + settings.variableOf(VOTERS)
+                            + " of each broker to the list of brokers, as shown in their logs");
         }
     }
 
@@ -34,11 +35,11 @@ record Quorum(String voters, boolean isAlone, Optional<String> ifControllersOnly
         String given = Listeners.withoutSpaces(broker.listedVoters().orElse(initial));
         Optional<String> ownPort = portOf(settings.nodeId(), given);
         if (broker.isBrokerOnly() && ownPort.isEmpty()) {
-            String advice = "remove those services and the depends_on that name them, and "
+            String advice = "remove those services and the depends_on entries that refer to them, and "
                     + adviceOnVoters(settings, listeners);
             if (given.isEmpty()) {
                 throw new RefusalException(
-                        "this broker has no voters, and there are no nodes that are only controllers: " + advice);
+                        "this broker has no voters, and Barnabas has no controller-only nodes: " + advice);
             }
             return new Quorum(given, false, Optional.of(advice));
         }
@@ -79,9 +80,8 @@ record Quorum(String voters, boolean isAlone, Optional<String> ifControllersOnly
     private static void checkSingleNode(
             Environment environment, Settings settings, Storage storage, Listeners listeners) {
         if (settings.broker().hasSeveralBootstrapServers()) {
-            throw new RefusalException("the bootstrap servers do not tell which node is where: set "
-                    + settings.variableOf(VOTERS)
-                    + " to them, each with its node's id, as ID@HOST:PORT with commas between");
+            throw new RefusalException("the bootstrap servers do not include node ids: set "
+                    + settings.variableOf(VOTERS) + " to the same servers, as a comma-separated list of ID@HOST:PORT");
         }
         if (!settings.has("zookeeper.connect")) {
             return;
@@ -90,10 +90,10 @@ record Quorum(String voters, boolean isAlone, Optional<String> ifControllersOnly
         for (String key : List.of("default.replication.factor", "offsets.topic.replication.factor")) {
             if (!settings.get(key, "1").equals("1") && storage.isNewNode()) {
                 throw new RefusalException(key + "=" + settings.get(key)
-                        + " needs several brokers, which do not find each other by ZooKeeper here: " + advice);
+                        + " needs several brokers, but Barnabas does not use ZooKeeper to discover them: " + advice);
             }
         }
-        environment.warn("ZooKeeper is not used, and this node is a cluster of its own; if there are further brokers, "
+        environment.warn("ZooKeeper is not used, so this node forms a single-node cluster; if there are more brokers, "
                 + advice);
     }
 
@@ -101,7 +101,7 @@ record Quorum(String voters, boolean isAlone, Optional<String> ifControllersOnly
     static String adviceOnVoters(Settings settings, Listeners listeners) {
         Address address = listeners.advertised(listeners.betweenBrokers());
         return "set " + settings.variableOf(VOTERS)
-                + " of each broker to the list of all brokers, ID@HOST:PORT with commas between (this one is "
+                + " of each broker to a comma-separated list of all brokers as ID@HOST:PORT (this broker is "
                 + settings.nodeId() + "@" + address.host() + ":" + listeners.freePort(address.nextPort(), 1) + ")";
     }
 

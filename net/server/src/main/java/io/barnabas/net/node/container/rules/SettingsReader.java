@@ -56,8 +56,8 @@ final class SettingsReader {
     private void readProperties(String directory) {
         Container container = environment.container();
         if (container.kind(directory) == Container.Kind.DIRECTORY && !container.canEnter(directory)) {
-            throw new RefusalException("user " + container.user() + " cannot look into " + directory
-                    + " for settings: let it, as with chmod a+rx");
+            throw new RefusalException("user " + container.user() + " cannot list " + directory
+                    + " to find settings: grant access, for example with chmod a+rx");
         }
         String file = directory + "/server.properties";
         if (!container.exists(file)) {
@@ -83,8 +83,9 @@ final class SettingsReader {
     static void refuseMalformedValues(Settings settings) {
         for (String key : settings.keys()) {
             if (settings.get(key).contains(MALFORMED)) {
-                throw new RefusalException(key + " in a mounted server.properties has a \\u without four hexadecimal"
-                        + " digits: write a backslash twice");
+                throw new RefusalException(
+                        key + " in a mounted server.properties has a \\u without four hexadecimal digits: write a"
+                                + " literal backslash as two backslashes");
             }
         }
     }
@@ -100,8 +101,8 @@ final class SettingsReader {
             }
             String value = commands.valueOf(name);
             if (isQuoted(value, "\"") || isQuoted(value, "'")) {
-                environment.warn("the quotes around the value of " + name
-                        + " are part of it, as in a file for --env-file: remove them");
+                environment.warn("the value of " + name
+                        + " includes its surrounding quotes, as happens with --env-file: remove the quotes");
             }
             if (!Variables.isSetting(name, value)) {
                 continue;

@@ -90,8 +90,8 @@ final class Storage {
         if (volume.isEmpty() || asked.contains(",") || mounts.cover(first)) {
             return asked;
         }
-        environment.warn("the records are in the volume at " + volume.get() + ", and not in log.dirs=" + asked
-                + ", which is in none");
+        environment.warn("the records are stored in the volume at " + volume.get() + ", because log.dirs=" + asked
+                + " is not in a volume");
         String metadata = settings.get(METADATA_DIR);
         if (!metadata.isEmpty() && !isFormatted(metadata) && !mounts.cover(metadata)) {
             settings.take(METADATA_DIR);
@@ -153,9 +153,9 @@ final class Storage {
         }
         for (String file : FILES_OF_KAFKA) {
             if (container.exists(directory + file)) {
-                throw new RefusalException(directory + " has the data of Apache Kafka, which a node cannot read;"
-                        + " nothing was changed. Give the service a new volume; 'barnabas follow' copies topics from"
-                        + " a Kafka that runs");
+                throw new RefusalException(directory
+                        + " contains Apache Kafka data, which Barnabas cannot read; nothing was changed. Give the"
+                        + " service a new volume; 'barnabas follow' copies topics from a running Kafka cluster");
             }
         }
     }
@@ -170,14 +170,14 @@ final class Storage {
         String start = "user " + user + " cannot write to ";
         if (!mounts.cover(directory)) {
             throw new RefusalException(start + directory
-                    + ", which is in no volume: mount one there, or remove the variable that names it");
+                    + ", which is not in a volume: mount a volume there, or remove the variable that sets this path");
         }
         if (owner.equals(user)) {
             throw new RefusalException(start + obstacle.get()
                     + ", which is read-only: mount it without :ro, and let its owner write to it");
         }
         throw new RefusalException(start + obstacle.get() + ", which belongs to user " + owner + ": add user: \""
-                + owner + "\" to the service, or give the volume to " + user + " (chown -R)");
+                + owner + "\" to the service, or change the volume's owner to " + user + " (chown -R)");
     }
 
     /** Returns the path that keeps the node from creating a directory or writing to it. */
@@ -205,7 +205,7 @@ final class Storage {
         String references = references();
         for (String point : mounts.points()) {
             if (!isNamedIn(references, point) && !isInUsedDirectory(point)) {
-                environment.warn("the node does not use what is mounted at " + point + "; its records are in "
+                environment.warn("the node does not use the volume mounted at " + point + "; its records are in "
                         + settings.get(LOG_DIRS));
             }
         }
@@ -213,15 +213,16 @@ final class Storage {
             if (!directory.startsWith(environment.data() + "/")
                     && !mounts.points().isEmpty()
                     && !mounts.cover(directory)) {
-                environment.warn(directory + " is in no volume, so its data go with the container: mount one there,"
-                        + " or remove the variable that names it");
+                environment.warn(directory
+                        + " is not in a volume, so its data is lost when the container is removed: mount a volume"
+                        + " there, or remove the variable that sets this path");
             }
         }
         for (String name : List.of("configure", "ensure")) {
             String script = environment.inImage("/etc/confluent/docker/" + name);
             if (hasContent(script)) {
-                environment.warn(
-                        "what was added to " + script + " is not run: the node formats its directories by itself");
+                environment.warn("the commands added to " + script
+                        + " are not run: the node formats its directories automatically");
             }
         }
     }

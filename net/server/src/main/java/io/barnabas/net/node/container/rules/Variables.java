@@ -96,22 +96,22 @@ final class Variables {
             byReason.computeIfAbsent(reason(name, environment), reason -> new ArrayList<>())
                     .add(name);
         }
-        byReason.forEach((reason, names) ->
-                environment.warn("without an effect: " + String.join(", ", names) + " (" + reason + ")"));
+        byReason.forEach(
+                (reason, names) -> environment.warn("ignored: " + String.join(", ", names) + " (" + reason + ")"));
     }
 
     private static String reason(String name, Environment environment) {
         if (startsWithAny(name, "KAFKA_JMX_", "JMX_")) {
-            return "there is no remote JMX; the console's port has /metrics";
+            return "remote JMX is not supported; use /metrics on the console's port";
         }
         if (startsWithAny(name, "KAFKA_LOG4J_", "KAFKA_TOOLS_LOG4J_", "LOG4J_")) {
             return "logging is set in " + environment.home() + "/conf/logback.xml";
         }
         if (name.startsWith("KAFKA_REST_")) {
-            return "there is no REST Proxy; the console's port has /api/v1/records";
+            return "the REST Proxy is not supported; use /api/v1/records on the console's port";
         }
         if (Commands.NAMES.contains(name)) {
-            return "not run, since no variable has its placeholder and no setting needs it";
+            return "not run, because no variable contains its placeholder and no setting needs it";
         }
         if (name.equals("START_TIMEOUT")) {
             return "the node creates the topics of KAFKA_CREATE_TOPICS itself, without a time limit";

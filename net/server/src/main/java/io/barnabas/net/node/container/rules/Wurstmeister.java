@@ -71,16 +71,16 @@ final class Wurstmeister {
     /** Refuses what cannot work here, and names what is done differently. */
     void check(Mounts mounts, Storage storage, Listeners listeners, Quorum quorum) {
         if (!environment.variable("CUSTOM_INIT_SCRIPT").isEmpty()) {
-            storage.refuseNewNode("CUSTOM_INIT_SCRIPT is not run, since the node reads none of Kafka's files: set"
-                    + " settings by KAFKA_* variables, and run other steps in the service's command before"
-                    + " start-kafka.sh");
+            storage.refuseNewNode(
+                    "CUSTOM_INIT_SCRIPT is not run, because the node does not read Kafka's files: use KAFKA_*"
+                            + " variables for settings, and run other steps in the service's command before start-kafka.sh");
         }
         if (quorum.isAlone()) {
             for (String entry : Listeners.withoutSpaces(settings.get(TOPICS)).split(",", -1)) {
                 Matcher topic = REPLICATED_TOPIC.matcher(entry);
                 if (topic.matches()) {
                     storage.refuseNewNode(TOPICS_VARIABLE + " gives topic '" + topic.group(1) + "' " + topic.group(2)
-                            + " replicas, but this node is a cluster of its own: write 1 replica, or "
+                            + " replicas, but this is a single-node cluster: use 1 replica, or "
                             + Quorum.adviceOnVoters(settings, listeners));
                 }
             }
@@ -88,9 +88,9 @@ final class Wurstmeister {
         if (listeners.isPortAssumed()) {
             for (String point : mounts.points()) {
                 if (point.endsWith("/docker.sock")) {
-                    environment.warn("Docker is not asked for the published port, so clients are sent to "
+                    environment.warn("the image does not ask Docker for the published port, so "
                             + listeners.advertised(Listeners.PLAINTEXT)
-                            + "; if you publish another port, set KAFKA_ADVERTISED_PORT");
+                            + " is advertised to clients; if you publish another port, set KAFKA_ADVERTISED_PORT");
                 }
             }
         }

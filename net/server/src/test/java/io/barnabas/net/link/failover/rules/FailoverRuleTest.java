@@ -98,13 +98,11 @@ class FailoverRuleTest {
         FailoverRule rule = new FailoverRule(gap, List.of(), List.of(FIRST), Map.of(FIRST, 9L), OPEN);
 
         assertThat(DrainRule.refusal(gap)).isEmpty();
-        assertThat(rule.drained(Map.of(FIRST, 9L), List.of()).losses())
-                .containsExactly("Trouble. This concerns orders:0.");
+        assertThat(rule.drained(Map.of(FIRST, 9L), List.of()).losses()).containsExactly("Trouble. Affected: orders:0.");
         assertThat(rule.report(Outcome.FAILED_OVER, false, List.of()).losses())
-                .contains("Trouble. This concerns orders:0.");
+                .contains("Trouble. Affected: orders:0.");
         assertThat(DrainRule.refusal(withProblem(Kind.OPEN_TRANSACTION))).isEmpty();
-        assertThat(DrainRule.refusal(withProblem(Kind.TOPIC_CONFLICT)))
-                .contains("Trouble. This concerns orders:0. Act.");
+        assertThat(DrainRule.refusal(withProblem(Kind.TOPIC_CONFLICT))).contains("Trouble. Affected: orders:0. Act.");
     }
 
     @Test

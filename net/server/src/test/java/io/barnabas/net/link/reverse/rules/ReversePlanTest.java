@@ -97,9 +97,9 @@ class ReversePlanTest {
         assertThat(plan().notes())
                 .satisfiesExactly(
                         note -> assertThat(note)
-                                .contains("Only on the new primary")
+                                .contains("These topics exist only on the new primary")
                                 .endsWith(": late-there."),
-                        note -> assertThat(note).contains("left as they are").endsWith(": deleted-there, late-here."));
+                        note -> assertThat(note).contains("left unchanged").endsWith(": deleted-there, late-here."));
     }
 
     @Test
@@ -109,10 +109,7 @@ class ReversePlanTest {
         mirrored("tmp-hidden", 2, "");
         primary.keySet().retainAll(List.of("orders"));
 
-        assertThat(plan().refusals())
-                .singleElement()
-                .asString()
-                .contains("does not show hidden to the user of --source-config");
+        assertThat(plan().refusals()).singleElement().asString().contains("cannot see hidden on the new primary");
     }
 
     @Test
@@ -148,7 +145,7 @@ class ReversePlanTest {
         assertThat(plan("grown", "other").refusals())
                 .satisfiesExactly(
                         one -> assertThat(one).contains("3 partitions on the old cluster and 2"),
-                        one -> assertThat(one).contains("a copy of something else"));
+                        one -> assertThat(one).contains("a copy of a different topic"));
     }
 
     @Test
@@ -176,7 +173,7 @@ class ReversePlanTest {
 
         Link failedOver = apply(new LinkCommand.FailOverLink(active.ref(), Map.of(), 2));
         assertThat(ReversePlan.begun(old, link())).isEmpty();
-        assertThat(ReversePlan.linkError(old, link()).orElseThrow()).contains("is the primary now");
+        assertThat(ReversePlan.linkError(old, link()).orElseThrow()).contains("is now the primary");
         assertThat(MetadataRules.apply(old, new LinkCommand.FinishReverse(failedOver.ref(), 3), 11))
                 .isInstanceOf(Outcome.Refused.class);
         assertThat(apply(new LinkCommand.ForgetForkOffsets(failedOver.ref())).mirrors())

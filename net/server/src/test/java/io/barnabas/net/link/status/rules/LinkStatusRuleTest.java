@@ -127,7 +127,7 @@ class LinkStatusRuleTest {
         assertThat(status.lagMs()).isEqualTo(90_400);
         assertThat(status.ageMs()).containsEntry("groups", 92_000L);
         assertThat(LinkWords.behind(status))
-                .isEqualTo("91 s and an unknown number of records behind; the source last answered 91 s ago");
+                .isEqualTo("91 s and an unknown number of records behind; the source last responded 91 s ago");
         assertThat(status.condition()).isEqualTo(Condition.BEHIND);
         assertThat(CheckpointRule.next(link, status, NOW + 90_000)).isEmpty();
         assertThat(LinkStatusRule.status(link, Map.of(), NOW + 90_000).lagMs()).isEqualTo(90_400);
@@ -176,8 +176,8 @@ class LinkStatusRuleTest {
         assertThat(LinkFindings.of(List.of(status))).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(Severity.WARNING);
             assertThat(finding.line())
-                    .isEqualTo("Link paris has 1 problem (30 s and at least 0 records behind; the source last answered"
-                            + " 30 s ago). The source does not answer. This concerns orders:0, orders:1."
+                    .isEqualTo("Link paris has 1 problem (30 s and at least 0 records behind; the source last responded"
+                            + " 30 s ago). The source does not answer. Affected: orders:0, orders:1."
                             + " See 'barnabas link status paris'");
         });
     }

@@ -136,10 +136,10 @@ class ContainerSettingsTest {
     @Test
     void aDirectoryThatCannotBeWrittenIsRefusedWithTheChangeToMake() {
         locked.put("/records", "1001");
-        assertThat(refusal("KAFKA_LOG_DIRS=/records/a")).contains("/records/a, which is in no volume");
+        assertThat(refusal("KAFKA_LOG_DIRS=/records/a")).contains("/records/a, which is not in a volume");
 
         write("/proc/self/mountinfo", "36 35 98:0 /source /records rw - ext4 /dev/sda rw\n");
-        assertThat(refusal("KAFKA_LOG_DIRS=/records/a")).contains("add user: \"1001\"", "the volume to 1000");
+        assertThat(refusal("KAFKA_LOG_DIRS=/records/a")).contains("add user: \"1001\"", "the volume's owner to 1000");
 
         locked.put("/records", "1000");
         assertThat(refusal("KAFKA_LOG_DIRS=/records/a")).contains("/records, which is read-only");
@@ -158,7 +158,7 @@ class ContainerSettingsTest {
     @Test
     void settingsThatCannotBeReadAreNotSkipped() {
         locked.put("/etc/kafka", "0");
-        assertThat(refusal()).contains("user 1000 cannot look into /etc/kafka");
+        assertThat(refusal()).contains("user 1000 cannot list /etc/kafka");
 
         locked.clear();
         files.put(MOUNTED, "a=b".getBytes(StandardCharsets.UTF_16));
@@ -192,7 +192,7 @@ class ContainerSettingsTest {
         String servers = "KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS=a:9093";
 
         assertThat(settings(servers)).containsEntry("controller.quorum.voters", "1@a:9093");
-        assertThat(refusal(servers + ",b:9093")).contains("do not tell which node is where");
+        assertThat(refusal(servers + ",b:9093")).contains("do not include node ids");
     }
 
     @Test
@@ -210,16 +210,18 @@ class ContainerSettingsTest {
     @Test
     void malformedUsersStopOnlyANewNodeAndNoMessageHasAPassword() {
         String entry = "KAFKA_LISTENER_NAME_SASL__PLAINTEXT_PLAIN_SASL_JAAS_CONFIG=Module user_a=\"hidden\"";
-        assertThat(refusal(SASL, entry)).contains("is no JAAS entry").doesNotContain("hidden");
+        assertThat(refusal(SASL, entry)).contains("is not a valid JAAS entry").doesNotContain("hidden");
         write("/jaas", "user_a=\"hidden\"");
         isJaasFileMalformed = true;
         String option = "BARNABAS_JAVA_OPTS=-Djava.security.auth.login.config=/jaas";
-        assertThat(refusal(SASL, option)).startsWith("/jaas is no JAAS file").doesNotContain("hidden");
+        assertThat(refusal(SASL, option))
+                .startsWith("/jaas is not a valid JAAS file")
+                .doesNotContain("hidden");
 
         write("/var/lib/barnabas/data/meta.properties", "");
 
         assertThat(start(SASL, option).users()).isEmpty();
-        assertThat(start(SASL, option).warnings()).anyMatch(line -> line.startsWith("/jaas is no JAAS file"));
+        assertThat(start(SASL, option).warnings()).anyMatch(line -> line.startsWith("/jaas is not a valid JAAS file"));
     }
 
     @Test
