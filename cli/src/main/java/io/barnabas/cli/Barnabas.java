@@ -71,7 +71,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "barnabas",
         mixinStandardHelpOptions = true,
         versionProvider = Barnabas.Version.class,
-        description = "A distributed log for every Kafka client, with nothing beside itself.",
+        description = "Barnabas is a Kafka-compatible distributed log that needs no other services.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -127,7 +127,7 @@ public final class Barnabas implements Callable<Integer> {
     @Option(
             names = "--verbose",
             scope = ScopeType.INHERIT,
-            description = "Show the stack trace of a failure and the clients' log.")
+            description = "Show the Kafka client log, and the stack trace of a failure.")
     private boolean verbose;
 
     /** Runs one command and ends the process with its exit code. */

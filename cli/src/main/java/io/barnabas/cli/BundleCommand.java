@@ -34,10 +34,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bundle",
         description = {
-            "Write one archive to send to support, with what the cluster reports about itself: the answers of the"
-                    + " commands that look at nodes, topics, groups and transactions.",
-            "With --dir also the logs and settings of this machine's nodes, without their passwords. Records are "
-                    + "not in it."
+            "Write a support bundle: an archive with the output of the commands that describe nodes,"
+                    + " topics, groups and transactions.",
+            "With --dir, the bundle also contains the logs and settings of the nodes on this machine, with"
+                    + " passwords removed. It never contains records."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas bundle trouble.zip", "  barnabas bundle trouble.zip --dir my-cluster"})
@@ -75,7 +75,7 @@ final class BundleCommand implements Runnable {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Where the nodes of this machine have their logs and settings; may be given several times.")
+            description = "A directory with the logs and settings of nodes on this machine. May be repeated.")
     private List<Path> directories = List.of();
 
     @Override
@@ -96,7 +96,7 @@ final class BundleCommand implements Runnable {
         } catch (IOException e) {
             throw new CommandFailedException("cannot write " + file + ": " + Failures.line(e), e);
         }
-        spec.commandLine().getOut().println("wrote " + file + "; look through it before you send it");
+        spec.commandLine().getOut().println("wrote " + file + "; review its contents before you send it");
     }
 
     private List<String> questions() {

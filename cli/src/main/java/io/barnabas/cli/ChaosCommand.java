@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** The group of chaos tests; another module provides its commands. */
 @Command(
         name = ChaosCommand.NAME,
-        description = "Let faults befall a cluster under load, and check that every promise is kept.",
+        description = "Inject faults into a cluster under load, and check that its guarantees hold.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Examples:", "  barnabas chaos run --duration 10m", "  barnabas chaos list"})

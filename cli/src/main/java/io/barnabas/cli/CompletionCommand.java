@@ -21,7 +21,8 @@ import picocli.CommandLine.Spec;
         name = "completion",
         description = {
             "Print a completion script for bash and zsh.",
-            "It also offers the names of topics, groups, nodes, users and subjects, from the cluster that the typed line names."
+            "The script also completes the names of topics, groups, nodes, users and subjects. It gets"
+                    + " them from the cluster that the command line refers to."
         },
         footer = {"", "Example:", "  source <(barnabas completion)"},
         mixinStandardHelpOptions = true)
@@ -33,7 +34,7 @@ final class CompletionCommand implements Runnable {
     @Option(
             names = "--names",
             hidden = true,
-            description = "Complete the line on the standard input for this shell; a zero byte marks the cursor.")
+            description = "Complete the command line on standard input for this shell. A zero byte marks the cursor.")
     private Completion.@Nullable Shell shell;
 
     @Option(
@@ -41,7 +42,7 @@ final class CompletionCommand implements Runnable {
             hidden = true,
             defaultValue = "2s",
             converter = Durations.Converter.class,
-            description = "How long to wait for names.")
+            description = "How long to wait for names from the cluster.")
     private Duration timeout;
 
     @Override

@@ -61,7 +61,8 @@ class BarnabasTest {
 
     @Test
     void aListInTheHelpKeepsItsLines() {
-        assertThat(Run.of("group", "lag", "--help").out().lines()).contains("  none     it has committed nothing yet");
+        assertThat(Run.of("group", "lag", "--help").out().lines())
+                .contains("  none     the group has not committed an offset yet");
     }
 
     @Test

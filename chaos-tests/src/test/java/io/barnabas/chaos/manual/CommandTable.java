@@ -104,8 +104,8 @@ final class CommandTable {
             DESTROYS | group delete           | billing --topic orders                   | the offsets on orders:0 of group billing
             DESTROYS | group delete           | workers                                  | group workers
             DESTROYS | group delete           | missing                                  | !no group 'missing'
-            DESTROYS | group delete           | busy                                     | !has members
-            DESTROYS | group delete           | busy --topic archive                     | !read topic archive
+            DESTROYS | group delete           | busy                                     | !has active members
+            DESTROYS | group delete           | busy --topic archive                     | !are consuming topic archive
             DESTROYS | group reset-offsets    | billing --to-latest                      | dry run
             DESTROYS | transaction abort      | payer                                    | has written to paid:0
             DESTROYS | transaction abort      | --partition paid --producer PRODUCER     | !a live transaction of the transactional id payer
@@ -113,7 +113,7 @@ final class CommandTable {
             DESTROYS | delayed cancel         | reminders --key z                        | !no record with the key
             DESTROYS | user remove            | anna                                     | anna may read topic:reports
             DESTROYS | acl remove             | anna read reports                        | anna may read topic:reports
-            DESTROYS | acl remove             | anna write reports                       | !no such rule
+            DESTROYS | acl remove             | anna write reports                       | !no such ACL
             DESTROYS | schema delete          | orders-value                             | orders-value with 2 versions
             DESTROYS | schema delete          | orders-value --version 1 --permanent     | version 1 of orders-value for good
             DESTROYS | apply                  | DIR/orders.yaml --prune                  | This deletes topic archive

@@ -86,7 +86,7 @@ class DryRunTest {
         bothRefused("barnabas partition move spread --to 1,9", "node 9 is not registered");
         bothRefused("barnabas partition move spread:0 --to 1,9", "node 9 is not registered");
         bothRefused("barnabas partition move spread:0 --to 1,1", "a node twice");
-        bothRefused("barnabas partition move spread --cancel", "not being changed");
+        bothRefused("barnabas partition move spread --cancel", "no move of spread is in progress");
         bothRefused("barnabas partition move-dir spread --node 1 --to /nowhere", "no log directory /nowhere");
 
         JsonNode moved = operator.json("barnabas partition move spread --to 1,2", 0);
@@ -115,8 +115,8 @@ class DryRunTest {
 
     @Test
     void removeVoter() throws Exception {
-        bothRefused("barnabas quorum remove-voter 2", "does not vote");
-        bothRefused("barnabas quorum remove-voter 1", "no majority");
+        bothRefused("barnabas quorum remove-voter 2", "is not a voter");
+        bothRefused("barnabas quorum remove-voter 1", "not a majority");
     }
 
     @Test
@@ -145,7 +145,7 @@ class DryRunTest {
         deny("read", "group:workers.redriven");
         bothRefused("barnabas group redrive workers", "workers.redriven");
         deny("write", "topic:jobs");
-        bothRefused("barnabas group redrive workers", "may not write to topic jobs");
+        bothRefused("barnabas group redrive workers", "is not authorized to write to topic jobs");
         assertThat(jobs.read()).hasSize(COUNT);
     }
 

@@ -80,10 +80,10 @@ class QuorumRecoveryTest {
                         .containsSubsequence("the newest", "wide:0", "ALL records", "gone:0", "node 3:", "node 5:"));
         assertThat(named(1, "metadata-")).noneMatch(path -> path.toString().contains("recover"));
 
-        assertThat(operator.refused(RECOVER + " --wait 1ms").text()).contains("when the command is repeated");
+        assertThat(operator.refused(RECOVER + " --wait 1ms").text()).contains("or repeat the command");
         Result recovered = operator.run(steps.commands("Recover"));
         assertThat(recovered.text())
-                .contains("is not finished, and is made again")
+                .contains("did not finish and will be repeated")
                 .contains("wide:0 continues with the replica on node 2, which ends at offset 10")
                 .contains("damaged:0 continues with the replica on node 2", "its unreadable records are lost")
                 .contains("group readers had read wide:0 up to offset 1000");

@@ -137,7 +137,7 @@ class RecoveryProceduresTest {
         assertThat(repair.advice("partition recover"))
                 .isEqualTo(status.advice("partition recover"))
                 .isEqualTo("barnabas partition recover orders:0");
-        assertThat(recoverOfflinePartition().text()).contains("all records of the partition will be LOST");
+        assertThat(recoverOfflinePartition().text()).contains("all records of the partition will be permanently LOST");
         single.write(100, 101, 0);
         assertThat(single.read()).containsExactly(100);
         assertThat(replicated.isr()).containsExactly(1, 2, 3);
@@ -426,7 +426,7 @@ class RecoveryProceduresTest {
 
         Result recovered =
                 operator.run(operator.awaitFailure(STATUS, "partition recover").advice("partition recover _schemas"));
-        assertThat(recovered.text()).contains("The ids of lost schemas are given to new ones");
+        assertThat(recovered.text()).contains("The ids of lost schemas will be reused for new schemas");
         register("new");
         for (int node = 1; node <= 3; node++) {
             assertThat(http(node, "/schema-registry/subjects", "").text()).isEqualTo("[\"new\"]");
@@ -492,7 +492,7 @@ class RecoveryProceduresTest {
 
     private static void giveUpOnlyReplica() throws Exception {
         Result all = operator.refused("barnabas partition recover --all --yes");
-        assertThat(all.text()).contains("orders:0 waits for node 3");
+        assertThat(all.text()).contains("orders:0 is waiting for node 3");
         Result lost = operator.refused(all.advice("partition recover --all"));
 
         Procedure steps = Procedure.of(TROUBLESHOOTING, "The only replica was on a node that is gone");

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of access commands. */
 @Command(
         name = "access",
-        description = "Explain what a user may do, and by which access rule.",
+        description = "Explain which ACL allows or denies an operation.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {AccessExplainCommand.class})

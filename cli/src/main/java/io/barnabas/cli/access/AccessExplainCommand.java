@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 /** Shows the access rule that allows or denies a user an operation, or the rule that is missing. */
 @Command(
         name = "explain",
-        description = "Say whether a user may do something: the rule that decides, or the one that is missing.",
+        description = "Show whether a user may perform an operation, and which ACL decides or is missing.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
@@ -92,11 +92,11 @@ final class AccessExplainCommand implements Runnable {
             fields.put("rule", rule.orElse(null));
             output.one(out, fields);
         } else if (isSuperUser) {
-            out.println(what + ": super.users names this user, no rule can deny it");
+            out.println(what + ": this user is in super.users, so no ACL can deny it");
         } else if (rule.isPresent()) {
             out.println(what + ": " + rule.get());
         } else {
-            out.println(what + ": no rule allows it. This would:");
+            out.println(what + ": no ACL allows it. To allow it, run:");
             out.println("  barnabas acl add " + user + " " + Rules.show(operation) + " " + governing);
         }
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** Adds an access rule. */
 @Command(
         name = "add",
-        description = "Allow a user an operation, or deny it.",
+        description = "Add an ACL that allows or denies an operation for a user.",
         mixinStandardHelpOptions = true,
         footer = {
             "",

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of acl commands. */
 @Command(
         name = "acl",
-        description = "Show and change access rules (ACLs): what each user may do.",
+        description = "List, add and remove ACLs, which control what each user may do.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {AclListCommand.class, AclAddCommand.class, AclRemoveCommand.class})

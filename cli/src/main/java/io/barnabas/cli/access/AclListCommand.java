@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 /** Lists access rules. */
 @Command(
         name = "list",
-        description = "List access rules.",
+        description = "List ACLs.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas acl list --user anna"})
 final class AclListCommand implements Runnable {
@@ -38,7 +38,7 @@ final class AclListCommand implements Runnable {
             names = "--user",
             paramLabel = "NAME",
             converter = UserName.Converter.class,
-            description = "Only those about this user.")
+            description = "List only the ACLs for this user.")
     private @Nullable UserName user;
 
     @Override

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 /** Removes an access rule. */
 @Command(
         name = "remove",
-        description = "Take a rule away, written as it was added.",
+        description = "Remove an ACL, specified with the same arguments that added it.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas acl remove anna read topic:orders"})
 final class AclRemoveCommand implements Runnable {
@@ -44,7 +44,7 @@ final class AclRemoveCommand implements Runnable {
                 return;
             }
             requireFound(cluster.get(admin.deleteAcls(List.of(rule.toFilter())).all()));
-            report.messages().println("No longer: " + Rules.show(rule));
+            report.messages().println("Removed ACL: " + Rules.show(rule));
         }
     }
 
@@ -56,7 +56,7 @@ final class AclRemoveCommand implements Runnable {
 
     private static void requireFound(Collection<AclBinding> rules) {
         if (rules.isEmpty()) {
-            throw new CommandFailedException("there is no such rule; 'barnabas acl list' shows those that there are");
+            throw new CommandFailedException("there is no such ACL; 'barnabas acl list' shows the existing ACLs");
         }
     }
 }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** The limits that quotas can set, by short names and by Kafka's. */
 public final class Limits {
 
-    static final String HELP =
-            "produce and consume (bytes per second), request (percent of a thread's time), mutations (partitions"
-                    + " created or deleted per second), connections (new ones per second, of an address); Kafka's names do as well.";
+    static final String HELP = "The limits are produce and consume (bytes per second), request (percent of one thread's"
+            + " time), mutations (partitions created or deleted per second) and connections (new connections"
+            + " per second from an address). Kafka's quota names are also accepted.";
 
     private static final Map<String, String> NAMES = new TreeMap<>(Map.of(
             "produce", "producer_byte_rate",

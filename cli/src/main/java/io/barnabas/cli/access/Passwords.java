@@ -26,8 +26,8 @@ final class Passwords {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description =
-                    "Take the password from a file, or - for the standard input (default: a new one, shown once).")
+            description = "Read the password from this file, or from standard input if the file is - (default: a"
+                    + " generated password, shown once).")
     private @Nullable Path file;
 
     /** Whether the password is generated here, and has to be shown. */

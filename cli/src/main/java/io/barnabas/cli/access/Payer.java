@@ -32,11 +32,12 @@ record Payer(ClientQuotaEntity entity) {
             String name = part.substring(colon + 1);
             if (type == null || name.isEmpty()) {
                 throw new TypeConversionException(
-                        "'" + text + "' is none of user:NAME, client:ID, both with a comma between, and address:IP");
+                        "'" + text + "' is not a valid quota entity; expected user:NAME, client:ID, user:NAME,client:ID"
+                                + " or address:IP");
             }
             if (parts.containsKey(type)) {
-                throw new TypeConversionException(
-                        "'" + text + "' has '" + part.substring(0, colon) + "' twice; set a quota for each of them");
+                throw new TypeConversionException("'" + text + "' contains '" + part.substring(0, colon)
+                        + "' twice; set a separate quota for each");
             }
             if (type.equals(ClientQuotaEntity.USER)) {
                 name = UserName.parse(name).login();

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of quota commands. */
 @Command(
         name = "quota",
-        description = "Show and change how much clients may use.",
+        description = "List, set and remove client quotas.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {QuotaListCommand.class, QuotaSetCommand.class, QuotaUnsetCommand.class})

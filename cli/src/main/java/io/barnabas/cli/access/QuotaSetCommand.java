@@ -14,8 +14,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "set",
         description = {
-            "Limit what clients use of each node. A client above its quota is answered, then throttled for a while.",
-            "The most precise quota counts: that of a user's client before that of the user, and so on."
+            "Set quotas that limit what clients may use on each node.",
+            "A client that exceeds its quota gets its response and is then throttled. The most specific"
+                    + " quota applies: for example, the quota for a user and client id takes precedence over the"
+                    + " quota for the user."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -36,8 +38,8 @@ final class QuotaSetCommand implements Runnable {
             index = "0",
             paramLabel = "WHO",
             converter = Payer.Converter.class,
-            description =
-                    "user:NAME, client:ID, both with a comma between, or address:IP; * for all without their own.")
+            description = "The quota entity: user:NAME, client:ID, user:NAME,client:ID or address:IP. Use * as"
+                    + " the name to set the default.")
     private Payer payer;
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "LIMIT=VALUE", description = Limits.HELP)
@@ -47,7 +49,8 @@ final class QuotaSetCommand implements Runnable {
     public void run() {
         if (limits.keySet().stream().map(Limits::shown).distinct().count() < limits.size()) {
             throw new ParameterException(
-                    spec.commandLine(), "a limit is given twice, by its short name and by Kafka's; give it once");
+                    spec.commandLine(),
+                    "a limit is given twice, under its short name and its Kafka name; give it once");
         }
         Map<String, Double> values = new LinkedHashMap<>();
         limits.forEach((limit, value) -> values.put(limit, value(limit, value)));

@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 /** Removes quotas. */
 @Command(
         name = "unset",
-        description = "Take quotas away.",
+        description = "Remove quotas.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quota unset user:anna produce"})
 final class QuotaUnsetCommand implements Runnable {
@@ -22,7 +22,11 @@ final class QuotaUnsetCommand implements Runnable {
     @Mixin
     private ClusterClient cluster;
 
-    @Parameters(index = "0", paramLabel = "WHO", converter = Payer.Converter.class, description = "As for 'quota set'.")
+    @Parameters(
+            index = "0",
+            paramLabel = "WHO",
+            converter = Payer.Converter.class,
+            description = "The quota entity, as for 'quota set'.")
     private Payer payer;
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "LIMIT", description = Limits.HELP)
@@ -34,6 +38,6 @@ final class QuotaUnsetCommand implements Runnable {
                 cluster,
                 payer,
                 limits.stream().map(limit -> Limits.change(limit, null)).toList());
-        spec.commandLine().getOut().println(payer + ": no longer " + String.join(", ", limits));
+        spec.commandLine().getOut().println(payer + ": removed " + String.join(", ", limits));
     }
 }

@@ -12,32 +12,34 @@ final class RuleOptions {
             index = "0",
             paramLabel = "USER",
             converter = UserName.Converter.class,
-            description = "The user's name; * for all users (in quotes).")
+            description = "The user's name, or '*' (in quotes) for all users.")
     private UserName user;
 
     @Parameters(
             index = "1",
             paramLabel = "OPERATION",
             converter = Rules.OperationConverter.class,
-            description = "read, write, create, delete, alter, describe, describe-configs, alter-configs, ... or all.")
+            description = "The operation: read, write, create, delete, alter, describe, describe-configs,"
+                    + " alter-configs, ... or all.")
     private AclOperation operation;
 
     @Parameters(
             index = "2",
             paramLabel = "TARGET",
             converter = Target.Converter.class,
-            description =
-                    "topic:NAME, group:NAME, transaction:ID, token:ID, user:NAME or cluster; NAME* for all that begin so.")
+            description = "The resource: topic:NAME, group:NAME, transaction:ID, token:ID, user:NAME or cluster."
+                    + " NAME* matches all names with that prefix.")
     private Target target;
 
-    @Option(names = "--deny", description = "Deny the operation, whatever other rules allow.")
+    @Option(names = "--deny", description = "Deny the operation, even if other ACLs allow it.")
     private boolean deny;
 
     @Option(
             names = "--from",
             paramLabel = "ADDRESS",
             defaultValue = Rules.ANYWHERE,
-            description = "Only from this address or network, such as 10.0.0.0/8 (default: from everywhere).")
+            description = "Apply the ACL only to clients at this address or network, such as 10.0.0.0/8"
+                    + " (default: any address).")
     private String host;
 
     AclBinding rule() {

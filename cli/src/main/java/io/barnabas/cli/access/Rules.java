@@ -54,7 +54,7 @@ public final class Rules {
 
     /** Returns the sentence that announces the removal of a rule. */
     static String loss(AclBinding rule) {
-        return "This deletes the rule: " + show(rule) + ".";
+        return "This deletes the ACL: " + show(rule) + ".";
     }
 
     public static String show(AclOperation operation) {
@@ -67,7 +67,7 @@ public final class Rules {
         public AclOperation convert(String text) {
             AclOperation operation = AclOperation.fromString(text.replace('-', '_'));
             if (operation == AclOperation.UNKNOWN || operation == AclOperation.ANY) {
-                throw new TypeConversionException("'" + text + "' is none of "
+                throw new TypeConversionException("'" + text + "' is not a valid operation; expected one of "
                         + Stream.of(AclOperation.values())
                                 .filter(known -> known != AclOperation.UNKNOWN && known != AclOperation.ANY)
                                 .map(Rules::show)

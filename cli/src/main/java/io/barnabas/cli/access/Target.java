@@ -33,8 +33,9 @@ public record Target(ResourcePattern pattern) {
         ResourceType type = colon < 0 ? ResourceType.TOPIC : TYPES.get(text.substring(0, colon));
         String name = text.substring(colon + 1);
         if (type == null || name.isEmpty()) {
-            throw new TypeConversionException("'" + text
-                    + "' is none of topic:NAME, group:NAME, transaction:ID, token:ID, user:NAME and cluster");
+            throw new TypeConversionException(
+                    "'" + text + "' is not a valid resource; expected topic:NAME, group:NAME, transaction:ID, token:ID,"
+                            + " user:NAME or cluster");
         }
         // Kafka names a user as a resource by the principal.
         return of(type, type == ResourceType.USER && !name.equals(ALL) ? principal(name) : name);

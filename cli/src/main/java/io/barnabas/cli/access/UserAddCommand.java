@@ -27,8 +27,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "add",
         description = {
-            "Add a user with the access rules that an application needs. The password is shown once.",
-            "A name that ends with *, - or . stands for all that begin so."
+            "Add a user with the ACLs that an application needs.",
+            "A generated password is shown only once. A resource name that ends with *, - or . matches all"
+                    + " names with that prefix."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas user add orders-service --write orders --read payments --group billing-"})
@@ -46,40 +47,49 @@ final class UserAddCommand implements Runnable {
     @Parameters(paramLabel = "NAME", converter = UserName.Converter.class, description = "The user's name.")
     private UserName name;
 
-    @Option(names = "--write", paramLabel = "TOPIC", description = "Let the user write to these topics.")
+    @Option(names = "--write", paramLabel = "TOPIC", description = "Allow the user to write to these topics.")
     private List<String> writes = List.of();
 
-    @Option(names = "--read", paramLabel = "TOPIC", description = "Let the user read these topics.")
+    @Option(names = "--read", paramLabel = "TOPIC", description = "Allow the user to read these topics.")
     private List<String> reads = List.of();
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "Let the user read as a member of these groups.")
+    @Option(
+            names = "--group",
+            paramLabel = "GROUP",
+            description = "Allow the user to read as a member of these groups.")
     private List<String> groups = List.of();
 
-    @Option(names = "--transaction", paramLabel = "ID", description = "Let the user use these transactional ids.")
+    @Option(names = "--transaction", paramLabel = "ID", description = "Allow the user to use these transactional ids.")
     private List<String> transactions = List.of();
 
-    @Option(names = "--save", paramLabel = "FILE", description = "Write a client.properties for the user.")
+    @Option(
+            names = "--save",
+            paramLabel = "FILE",
+            description = "Write a client.properties file for the user to this path.")
     private @Nullable Path save;
 
     @Override
     public void run() {
         if (!name.login().matches("[ -~]+")) {
             throw new CommandFailedException(
-                    "'" + name + "' could not log in: SCRAM allows only printable ASCII characters in a user's name");
+                    "'" + name + "' would not be able to authenticate: SCRAM allows only printable ASCII characters in"
+                            + " a user name");
         }
         if (name.login().equals("*")) {
-            throw new CommandFailedException("'*' stands for all users in access rules, and cannot be a user's name;"
-                    + " 'barnabas acl add' adds a rule for all users");
+            throw new CommandFailedException(
+                    "'*' means all users in ACLs and cannot be a user name; use 'barnabas acl add' to add"
+                            + " an ACL for all users");
         }
         if (!name.login().equals(name.login().strip())) {
-            throw new CommandFailedException("the name '" + name.login() + "' begins or ends with a space; remove it");
+            throw new CommandFailedException("the name '" + name.login() + "' starts or ends with a space; remove it");
         }
         String password = passwords.get();
         PrintWriter out = spec.commandLine().getOut();
         try (Admin admin = cluster.admin()) {
             if (cluster.get(admin.describeUserScramCredentials().all()).containsKey(name.login())) {
-                throw new CommandFailedException("there is a user '" + name
-                        + "' already; 'barnabas user passwd' changes the password, 'barnabas acl add' adds rules");
+                throw new CommandFailedException("user '" + name
+                        + "' already exists; use 'barnabas user passwd' to change the password, or 'barnabas"
+                        + " acl add' to add ACLs");
             }
             // The password is saved first, so that no user is created whose password is lost.
             if (save != null) {
@@ -96,7 +106,7 @@ final class UserAddCommand implements Runnable {
             }
         }
         if (save != null) {
-            out.println("wrote the client's settings: " + save);
+            out.println("wrote the client settings to " + save);
         } else if (passwords.isNew()) {
             out.println("password (shown once): " + password);
         }
@@ -104,8 +114,8 @@ final class UserAddCommand implements Runnable {
 
     static String withoutRules(String name, Optional<String> superUsers) {
         return Rules.isAmong(superUsers, UserName.parse(name))
-                ? name + " may do everything: super.users names this user"
-                : name + " may do nothing yet: 'barnabas acl add' allows it";
+                ? name + " has all permissions, because this user is in super.users"
+                : name + " has no permissions yet; grant them with 'barnabas acl add'";
     }
 
     private List<AclBinding> rules() {

@@ -17,8 +17,9 @@ record UserName(String login) {
     /** @throws TypeConversionException when the text names no user */
     static UserName parse(String text) {
         if (startsWith(text, "Group:")) {
-            throw new TypeConversionException("'" + text + "' names a group of users, and rules apply only to users;"
-                    + " if it is a user's name, write " + USER + text);
+            throw new TypeConversionException(
+                    "'" + text + "' refers to a group of users, but ACLs apply only to users; if it is a user name,"
+                            + " write " + USER + text);
         }
         String login = startsWith(text, USER) ? text.substring(USER.length()) : text;
         if (login.isEmpty()) {
@@ -40,7 +41,7 @@ record UserName(String login) {
     static UserName among(Set<String> logins, String text) {
         String login = logins.contains(text) || !startsWith(text, USER) ? text : text.substring(USER.length());
         if (!logins.contains(login)) {
-            throw new CommandFailedException("there is no user '" + login + "'; 'barnabas user list' shows all");
+            throw new CommandFailedException("there is no user '" + login + "'; 'barnabas user list' lists the users");
         }
         return new UserName(login);
     }

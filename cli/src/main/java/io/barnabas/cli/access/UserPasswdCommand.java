@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 /** Changes a password. */
 @Command(
         name = "passwd",
-        description = "Give a user a new password. Open connections stay; the next login needs the new one.",
+        description = "Change a user's password without closing existing connections.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas user passwd orders-service"})
 final class UserPasswdCommand implements Runnable {
@@ -40,7 +40,7 @@ final class UserPasswdCommand implements Runnable {
                     .println(
                             passwords.isNew()
                                     ? "password (shown once): " + password
-                                    : user.login() + " has the new password");
+                                    : "Changed the password of " + user.login());
         }
     }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** Removes a user. */
 @Command(
         name = "remove",
-        description = "Remove a user and the access rules for this name. The user can log in no more.",
+        description = "Remove a user's password and ACLs, so that the user can no longer authenticate.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas user remove orders-service"})
 final class UserRemoveCommand implements Runnable {
@@ -60,14 +60,15 @@ final class UserRemoveCommand implements Runnable {
             int rules = cluster.get(admin.deleteAcls(List.of(Rules.of(Optional.of(user))))
                             .all())
                     .size();
-            report.messages().println("Removed " + user.login() + " and " + Counts.of(rules, "rule") + " about them");
+            report.messages().println("Removed " + user.login() + " and " + Counts.of(rules, "ACL") + " for this user");
         }
     }
 
     private List<String> preview(Admin admin, UserName user) {
         new Permissions(cluster, admin).requireAlterCluster();
         return Stream.concat(
-                        Stream.of("This deletes the password of " + user.login() + ", who can then no longer log in."),
+                        Stream.of("This deletes the password of " + user.login()
+                                + ", who can then no longer authenticate."),
                         cluster
                                 .get(admin.describeAcls(Rules.of(Optional.of(user)))
                                         .values())

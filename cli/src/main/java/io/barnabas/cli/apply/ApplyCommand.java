@@ -42,9 +42,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "apply",
         description = {
-            "Show how a cluster differs from a file such as 'export' writes, and make it match.",
-            "Nothing is changed unless all can be, and nothing is deleted without --prune. Changes that lose data are confirmed"
-                    + " on a terminal, and need --yes without one."
+            "Make the cluster match a configuration file in the format that 'export' writes.",
+            "The command shows the differences first. It changes nothing unless every change is valid, and"
+                    + " deletes nothing without --prune. Changes that lose data require confirmation on a terminal,"
+                    + " or --yes."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -78,16 +79,21 @@ public final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private Output output;
 
-    @Parameters(paramLabel = "FILE", description = "The file; - for the standard input.")
+    @Parameters(paramLabel = "FILE", description = "The configuration file, or - for standard input.")
     private String path;
 
-    @Option(names = "--prune", description = "Also delete what the file lacks, in the sections that it has.")
+    @Option(
+            names = "--prune",
+            description = "Also delete everything that is not in the file, but only in the sections that the file"
+                    + " contains.")
     private boolean prune;
 
-    @Option(names = "--fail-on-drift", description = "As --dry-run, with exit code 3 when something would change.")
+    @Option(names = "--fail-on-drift", description = "Like --dry-run, but exit with code 3 if anything would change.")
     private boolean failsOnDrift;
 
-    @Option(names = "--share-racks", description = "Accept a changed replication factor above the number of racks.")
+    @Option(
+            names = "--share-racks",
+            description = "Allow a changed replication factor to be greater than the number of racks.")
     private boolean sharesRacks;
 
     /** The time in which every node has learnt of a change. */
@@ -112,14 +118,14 @@ public final class ApplyCommand implements Callable<Integer> {
             report.mistakes(plan.mistakes());
             report.document(PlanReport.Result.REFUSED, plan);
             throw new CommandFailedException(
-                    Counts.of(plan.mistakes().size(), "mistake") + " in " + fileName() + "; nothing was changed");
+                    Counts.of(plan.mistakes().size(), "error") + " in " + fileName() + "; nothing was changed");
         }
         boolean isDryRun = confirmation.isDryRun() || failsOnDrift;
         report.plan(plan);
         String changes = Counts.of(plan.changes().size(), "change");
         if (plan.changes().isEmpty()) {
             report.document(PlanReport.Result.UNCHANGED, plan);
-            output.messages().println("No changes: the cluster has all that " + fileName() + " says");
+            output.messages().println("No changes: the cluster matches " + fileName());
             return CommandLine.ExitCode.OK;
         }
         if (isDryRun) {
@@ -136,7 +142,7 @@ public final class ApplyCommand implements Callable<Integer> {
         } finally {
             report.document(result, plan);
         }
-        output.messages().println("Made " + changes + "; the cluster has all that " + fileName() + " says");
+        output.messages().println("Made " + changes + "; the cluster matches " + fileName());
         return CommandLine.ExitCode.OK;
     }
 
@@ -148,7 +154,7 @@ public final class ApplyCommand implements Callable<Integer> {
         try (InputStream in = path.equals("-") ? System.in : Files.newInputStream(Path.of(path))) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new CommandFailedException(fileName() + " has more than " + Sizes.inWords(MAX_BYTES));
+                throw new CommandFailedException(fileName() + " is larger than " + Sizes.inWords(MAX_BYTES));
             }
             return UserText.decode(bytes);
         } catch (IOException e) {
@@ -209,13 +215,15 @@ public final class ApplyCommand implements Callable<Integer> {
             }
         } catch (CommandFailedException | RegistryRefusal e) {
             throw new CommandFailedException(
-                    Failures.line(e) + ". Some changes may have been made; run the command again to make the others",
+                    Failures.line(e)
+                            + ". Some changes may have been made; run the command again to make the remaining changes",
                     e);
         }
         if (!plan.mistakes().isEmpty()) {
             report.mistakes(plan.mistakes());
             throw new CommandFailedException("the cluster does not match " + fileName()
-                    + " yet. Some changes may have been made; run the command again to make the others");
+                    + " yet. Some changes may have been made; run the command again to make the remaining"
+                    + " changes");
         }
     }
 

@@ -153,7 +153,8 @@ final class Execution {
                 JsonNode version =
                         answer.has("version") ? answer : registry.post(RegistryClient.subject(subject), request.body());
                 if (version.path("version").asInt() != request.version().orElseThrow()) {
-                    throw new CommandFailedException("another client has changed subject " + subject + " meanwhile");
+                    throw new CommandFailedException(
+                            "another client has changed subject " + subject + " in the meantime");
                 }
             }
         }

@@ -31,8 +31,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "export",
         description = {
-            "Write topics, settings, ACLs, quotas and schemas as one YAML file, for 'apply'.",
-            "It has no records, users or secrets. The command fails unless it can read everything in the chosen sections."
+            "Export topics, settings, ACLs, quotas and schemas as a YAML file for 'apply'.",
+            "The file contains no records, users or secrets. The command fails if it cannot read"
+                    + " everything in the selected sections."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas export cluster.yaml", "  barnabas export --only topics,acls"})
@@ -56,7 +57,7 @@ public final class ExportCommand implements Runnable {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
-            description = "The file, which is replaced in one step (default: the standard output).")
+            description = "The file to write, which is replaced atomically (default: standard output).")
     private String path = "-";
 
     @Override
@@ -67,16 +68,16 @@ public final class ExportCommand implements Runnable {
         }
         state.unreadable().forEach((resource, reason) -> warn("cannot read " + resource + ": " + reason));
         if (!state.unreadable().isEmpty() || (only.isGiven() && !state.absent().isEmpty())) {
-            state.absent().forEach((section, reason) -> warn("no section " + section + ": " + reason));
+            state.absent().forEach((section, reason) -> warn("cannot export section " + section + ": " + reason));
             throw new CommandFailedException(
-                    "nothing was written, since the export would be incomplete; --only chooses the sections");
+                    "nothing was written, because the export would be incomplete; use --only to select sections");
         }
         state.absent()
                 .forEach((section, reason) -> spec.commandLine()
                         .getErr()
-                        .println("Note: the export has no section " + section + ", since " + reason + "."));
+                        .println("Note: the export has no section " + section + ", because " + reason + "."));
         Export export = export(state);
-        export.warnings().forEach(warning -> warn("an empty cluster will refuse " + warning));
+        export.warnings().forEach(warning -> warn("an empty cluster will reject " + warning));
         write(export);
     }
 
@@ -85,7 +86,7 @@ public final class ExportCommand implements Runnable {
             return Export.of(state.configuration());
         } catch (IllegalArgumentException e) {
             throw new CommandFailedException(
-                    "nothing was written: " + Causes.message(e) + "; --only chooses the sections", e);
+                    "nothing was written: " + Causes.message(e) + "; use --only to select sections", e);
         }
     }
 
@@ -107,7 +108,7 @@ public final class ExportCommand implements Runnable {
         try {
             Path file = Path.of(path);
             if (Files.exists(file) && !Files.isRegularFile(file)) {
-                throw new CommandFailedException(path + " is not a regular file; without FILE the export is printed");
+                throw new CommandFailedException(path + " is not a regular file; omit FILE to print the export");
             }
             // A link stays a link.
             DurableFile.replace(Files.exists(file) ? file.toRealPath() : file, text);

@@ -43,11 +43,11 @@ record PlanReport(String fileName, ConfigurationFile file, Output output, PrintW
             out.println(change);
             change.losses().forEach(loss -> out.println("    " + loss));
             if (change.stage() == Stage.PARTITIONS) {
-                out.println("    Keys may map to other partitions afterwards.");
+                out.println("    Keys may map to different partitions afterwards.");
             }
         }
         if (!plan.prunable().isEmpty()) {
-            out.println("The file lacks these, and --prune would delete them:");
+            out.println("These are not in the file, and --prune would delete them:");
             plan.prunable().forEach(change -> out.println("  " + change));
         }
         out.flush();

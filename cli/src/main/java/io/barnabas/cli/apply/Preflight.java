@@ -193,7 +193,7 @@ final class Preflight {
                     .forEach((name, topic) -> {
                         Set<AclOperation> allowed = topic.authorizedOperations();
                         if (allowed != null && !allowed.contains(AclOperation.DELETE)) {
-                            refuse(Resource.topic(name), "", "this user may not delete it");
+                            refuse(Resource.topic(name), "", "this user is not authorized to delete it");
                         }
                     });
         }
@@ -217,7 +217,7 @@ final class Preflight {
                         refuse(
                                 change.resource(),
                                 change.property(),
-                                "this user lacks " + needed + " on "
+                                "this user does not have the " + needed + " permission on "
                                         + (topic.isEmpty() ? "the cluster" : "topic " + topic));
                     }
                 }
@@ -248,8 +248,8 @@ final class Preflight {
                         change.property(),
                         (change.isRemoval() ? "removing '" : "adding '") + change.property() + "' would lock out "
                                 + user.get()
-                                + ", who applies the file; keep that user's rights on the cluster, or apply"
-                                + " the file as another user"));
+                                + ", who applies the file; keep that user's permissions on the cluster, or apply the"
+                                + " file as another user"));
     }
 
     /** Returns this user as ACLs name it; empty when the nodes take the name from a certificate, a ticket or a token. */

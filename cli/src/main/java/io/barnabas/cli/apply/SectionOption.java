@@ -17,8 +17,8 @@ final class SectionOption {
             paramLabel = "SECTION",
             split = ",",
             converter = Converter.class,
-            description =
-                    "Only these sections: nodes, topics, groups, client-metrics, acls, quotas, schema-registry, schemas.")
+            description = "Process only these sections: nodes, topics, groups, client-metrics, acls, quotas,"
+                    + " schema-registry, schemas.")
     private List<Section> only = new ArrayList<>();
 
     Set<Section> sections() {
@@ -35,8 +35,8 @@ final class SectionOption {
         @Override
         public Section convert(String text) {
             return Section.named(text.strip())
-                    .orElseThrow(() -> new TypeConversionException(
-                            "'" + text + "' is none of " + String.join(", ", Section.keys())));
+                    .orElseThrow(() -> new TypeConversionException("'" + text
+                            + "' is not a valid section; expected one of " + String.join(", ", Section.keys())));
         }
     }
 }

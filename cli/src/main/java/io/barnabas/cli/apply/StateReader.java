@@ -279,7 +279,7 @@ final class StateReader {
                 .forEach((entity, limits) -> {
                     Resource resource = new Resource(Section.QUOTAS, QuotaNames.of(entity));
                     if (!QuotaNames.isExpressible(entity)) {
-                        state.unreadable().put(resource, "a file cannot express the name " + entity);
+                        state.unreadable().put(resource, "the name " + entity + " cannot be represented in the file");
                     }
                     limits.forEach((key, value) -> into.set(resource, Limits.shown(key), SettingValues.quota(value)));
                 });
@@ -290,7 +290,7 @@ final class StateReader {
             if (!clients.registry().hasAddress()) {
                 sections.forEach(into.sections()::remove);
                 sections.forEach(section -> state.absent()
-                        .put(section, "the cluster has no schema registry, and --schema-registry names none"));
+                        .put(section, "the cluster has no schema registry, and --schema-registry was not given"));
                 return;
             }
             RegistryContent content = RegistryContent.read(clients.registry());

@@ -30,9 +30,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "balance",
         description = {
-            "Show what is uneven and what would move, or move it.",
-            "Without an option nothing changes. The cluster carries moves out by itself, also when this command has ended."
-                    + " 'barnabas config set nodes balance.mode=off|leaders|heal|all' says what it does unasked."
+            "Show or apply the plan that balances replicas and leaders across the nodes.",
+            "Without an option, the command changes nothing. Once a plan is applied, the cluster performs"
+                    + " the moves even after this command exits. 'barnabas config set nodes"
+                    + " balance.mode=off|leaders|heal|all' controls what the cluster balances automatically."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas balance", "  barnabas balance --apply", "  barnabas balance --history"})
@@ -52,25 +53,29 @@ public final class BalanceCommand implements Runnable {
     @ArgGroup
     private Choice choice = new Choice();
 
-    @Option(names = "--no-wait", description = "With --apply: return when the cluster has the request.")
+    @Option(names = "--no-wait", description = "With --apply: return as soon as the cluster has accepted the request.")
     private boolean noWait;
 
     /** The options that exclude each other. */
     static final class Choice {
-        @Option(names = "--apply", description = "Carry the plan out, whatever balance.mode is, and wait for its end.")
+        @Option(
+                names = "--apply",
+                description = "Apply the plan regardless of balance.mode, and wait until it is complete.")
         private boolean apply;
 
-        @Option(names = "--stop", description = "Withdraw --apply. Moves that have begun go on to their end.")
+        @Option(
+                names = "--stop",
+                description = "Cancel an earlier --apply. Moves that have already started run to completion.")
         private boolean stop;
 
-        @Option(names = "--history", description = "Show the last 100 moves, the newest first.")
+        @Option(names = "--history", description = "Show the last 100 moves, newest first.")
         private boolean history;
     }
 
     @Override
     public void run() {
         if (noWait && !choice.apply) {
-            throw new ParameterException(spec.commandLine(), "--no-wait goes with --apply");
+            throw new ParameterException(spec.commandLine(), "--no-wait needs --apply");
         }
         PrintWriter out = spec.commandLine().getOut();
         try (Admin admin = cluster.admin()) {
@@ -109,7 +114,8 @@ public final class BalanceCommand implements Runnable {
         if (after.planned().count() > 0 || !waits.isEmpty()) {
             throw new CommandFailedException("the cluster is not balanced: "
                     + (waits.isEmpty()
-                            ? "the request was withdrawn, or the cluster has changed meanwhile; repeat the command"
+                            ? "the request was cancelled, or the cluster has changed in the"
+                                    + " meantime; run the command again"
                             : waits.getFirst()));
         }
     }
@@ -120,11 +126,12 @@ public final class BalanceCommand implements Runnable {
             show(report, out);
             return;
         }
-        out.println("The request is withdrawn. Still under way: "
+        out.println("The request is cancelled. Still in progress: "
                 + Words.count(report.moving().count(), "move"));
         if (report.mode() != Mode.OFF) {
-            out.println("The cluster goes on by itself with balance.mode=" + ReportJson.label(report.mode())
-                    + "; 'barnabas config set nodes balance.mode=off' ends that");
+            out.println("The cluster continues to balance automatically with balance.mode="
+                    + ReportJson.label(report.mode())
+                    + "; to stop that, run 'barnabas config set nodes balance.mode=off'");
         }
     }
 
@@ -155,7 +162,7 @@ public final class BalanceCommand implements Runnable {
         output.rows(out, report.nodes().stream().map(BalanceCommand::row).toList());
         if (report.moving().count() > 0) {
             out.println();
-            out.println("Under way: " + BalanceText.summary(report.moving()));
+            out.println("In progress: " + BalanceText.summary(report.moving()));
             list(report.moving(), out);
         }
         out.println();
@@ -174,14 +181,14 @@ public final class BalanceCommand implements Runnable {
         String mode = "balance.mode=" + ReportJson.label(report.mode());
         if (report.planned().count() == 0) {
             boolean isEven = report.obstacles().isEmpty() && report.moving().count() == 0;
-            return (isEven ? "The cluster is balanced" : "Nothing more can move now") + " (" + mode + ")";
+            return (isEven ? "The cluster is balanced" : "No further moves are possible now") + " (" + mode + ")";
         }
         if (report.progress() != null && report.progress().requested()) {
-            return "The cluster carries this plan out; 'barnabas balance --stop' ends that";
+            return "The cluster is applying this plan; 'barnabas balance --stop' cancels it";
         }
-        return "'barnabas balance --apply' carries this plan out now"
+        return "'barnabas balance --apply' applies this plan now"
                 + (report.mode() == Mode.ALL
-                        ? "; with " + mode + " the cluster also does so by itself"
+                        ? "; with " + mode + ", the cluster also applies it automatically"
                         : " (" + mode + ")");
     }
 

@@ -99,8 +99,8 @@ public final class BalancerClient {
                 : ((ListPartitionReassignmentsResponseData) response).errorCode();
         return new CommandFailedException(
                 error == Errors.CLUSTER_AUTHORIZATION_FAILED.code()
-                        ? "this user may not " + (isOrder ? "alter" : "describe")
-                                + " the cluster; 'barnabas acl list' shows the access rules"
+                        ? "this user is not authorized to " + (isOrder ? "alter" : "describe")
+                                + " the cluster; 'barnabas acl list' shows the ACLs"
                         : "node " + node.id()
                                 + " has no balancer: it runs Apache Kafka or an earlier release of Barnabas; 'barnabas partition move' changes replicas without one");
     }

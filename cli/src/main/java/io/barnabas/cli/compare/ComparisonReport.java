@@ -47,7 +47,7 @@ public final class ComparisonReport {
      */
     public static void requireEqual(Comparison comparison, String advice) {
         if (!comparison.isEqual()) {
-            throw new CommandFailedException("the comparison of the copy with its source found "
+            throw new CommandFailedException("the comparison of the copied data with its source found "
                     + Counts.of(comparison.unexpected().size(), "difference") + "; " + advice);
         }
     }

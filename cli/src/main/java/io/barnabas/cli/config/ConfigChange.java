@@ -60,8 +60,8 @@ public record ConfigChange(Map<String, String> set, List<String> unset) {
         return newFactor
                 .or(() -> replicationFactor(cluster, admin, topic))
                 .filter(factor -> factor < Integer.parseInt(value))
-                .map(factor -> "Warning: min.insync.replicas=" + value + " is above the replication factor of " + topic
-                        + ", so it acts as " + factor + ": writes with acks=all need every replica.");
+                .map(factor -> "Warning: min.insync.replicas=" + value + " is greater than the replication factor of "
+                        + topic + ", so it acts as " + factor + ": writes with acks=all need every replica.");
     }
 
     /** Empty when the topic does not exist, or this user may change its settings but not describe it. */

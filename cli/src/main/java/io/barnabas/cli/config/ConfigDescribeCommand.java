@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 /** Shows settings and where each comes from. */
 @Command(
         name = "describe",
-        description = "Show settings, and where each comes from.",
+        description = "Show settings and the source of each value.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas config describe topic:orders", "  barnabas config describe node:1 --all"
         })
@@ -39,7 +39,7 @@ final class ConfigDescribeCommand implements Runnable {
     @Parameters(paramLabel = "TARGET", converter = ConfigTarget.Converter.class, description = ConfigTarget.FORMS)
     private ConfigTarget target;
 
-    @Option(names = "--all", description = "Show settings that have their default, too.")
+    @Option(names = "--all", description = "Also show settings that have their default value.")
     private boolean all;
 
     @Override
@@ -53,7 +53,7 @@ final class ConfigDescribeCommand implements Runnable {
                     .sorted(Comparator.comparing(ConfigEntry::name))
                     .forEach(entry -> rows.add(row(entry)));
             if (rows.isEmpty() && output.format() == Output.Format.TABLE) {
-                spec.commandLine().getOut().println("all defaults; --all shows them");
+                spec.commandLine().getOut().println("all settings have their default values; use --all to show them");
             } else {
                 output.rows(spec.commandLine().getOut(), rows);
             }

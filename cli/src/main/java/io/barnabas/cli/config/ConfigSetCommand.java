@@ -18,8 +18,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "set",
         description = {
-            "Change settings of a topic or a node, all of those given or none.",
-            "Of nodes, the defaults of topics and some limits can change; their other settings stand in node.properties."
+            "Change settings of a topic, a group or nodes.",
+            "Either all the given settings are changed or none. For nodes, you can change the topic"
+                    + " defaults and some limits; other node settings are set in node.properties."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas config set topic:orders retention.ms=7d cleanup.policy=delete"})
@@ -44,7 +45,11 @@ final class ConfigSetCommand implements Runnable {
             description = ConfigTarget.FORMS)
     private ConfigTarget target;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY=VALUE", description = "What to set.")
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "KEY=VALUE",
+            description = "The settings to change and their new values.")
     private Map<String, String> settings;
 
     @Override

@@ -20,7 +20,8 @@ import picocli.CommandLine.TypeConversionException;
 public record ConfigTarget(ConfigResource resource) {
 
     static final String FORMS =
-            "topic:NAME, group:ID, node:ID, nodes for the default of all nodes, loggers:ID for the log levels of a node, or client-metrics:NAME.";
+            "The target: topic:NAME, group:ID, node:ID, nodes (the default for all nodes), loggers:ID (the"
+                    + " log levels of a node), or client-metrics:NAME.";
 
     private static final String ALL_NODES = "nodes";
     private static final Map<ConfigResource.Type, String> PREFIXES = Map.of(
@@ -40,8 +41,9 @@ public record ConfigTarget(ConfigResource resource) {
                         of(prefix.getKey(), text.substring(prefix.getValue().length())))
                 .filter(ConfigTarget::hasName)
                 .findFirst()
-                .orElseThrow(() -> new TypeConversionException("'" + text
-                        + "' is none of topic:NAME, group:ID, node:ID, nodes, loggers:ID and client-metrics:NAME"));
+                .orElseThrow(() -> new TypeConversionException(
+                        "'" + text + "' is not a valid target; expected topic:NAME, group:ID, node:ID, nodes,"
+                                + " loggers:ID or client-metrics:NAME"));
     }
 
     private boolean hasName() {
@@ -68,7 +70,7 @@ public record ConfigTarget(ConfigResource resource) {
                 .findFirst()
                 .orElseThrow(() -> new CommandFailedException("there is no node " + id + "; the nodes are "
                         + known.stream().map(Node::id).sorted().toList()));
-        String need = "; only the node itself shows and changes " + this;
+        String need = "; only the node itself can show and change " + this;
         if (node.isFenced()) {
             throw new CommandFailedException("node " + id + " is not running" + need);
         }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Returns settings to their defaults. */
 @Command(
         name = "unset",
-        description = "Give settings of a topic or a node back to their defaults, all of those given or none.",
+        description = "Reset settings to their defaults, changing either all the given settings or none.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas config unset topic:orders retention.ms"})
 final class ConfigUnsetCommand implements Runnable {
@@ -34,7 +34,7 @@ final class ConfigUnsetCommand implements Runnable {
             description = ConfigTarget.FORMS)
     private ConfigTarget target;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY", description = "What to unset.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY", description = "The names of the settings to reset.")
     private List<String> keys;
 
     @Override
@@ -49,7 +49,7 @@ final class ConfigUnsetCommand implements Runnable {
                 return;
             }
             change.apply(cluster, admin, target);
-            keys.forEach(key -> report.messages().println(target + ": " + key + " is not set any more"));
+            keys.forEach(key -> report.messages().println(target + ": " + key + " is no longer set"));
         }
     }
 }

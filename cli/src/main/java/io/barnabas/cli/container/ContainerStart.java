@@ -77,7 +77,7 @@ public final class ContainerStart {
         try {
             ContainerFiles.write(start, this::warn);
         } catch (IOException e) {
-            throw new CommandFailedException("cannot write the files that the node starts with: " + e, e);
+            throw new CommandFailedException("cannot write the node's startup files: " + e, e);
         }
         return new NodeStart(Path.of(start.settingsFile()), start.format(), clusterId, () -> announce(start.serving()));
     }

@@ -67,7 +67,7 @@ final class CopiedGroups {
                 } else if (e.isTransient() || Thread.currentThread().isInterrupted()) {
                     throw e;
                 } else if (reported.add(group + ": " + e.getMessage())) {
-                    out.println(Controls.shown("the positions of " + group + " are not copied: " + e.getMessage()));
+                    out.println(Controls.shown("the offsets of " + group + " were not copied: " + e.getMessage()));
                     out.flush();
                 }
             }

@@ -90,15 +90,17 @@ final class Cutover {
         if (!opens) {
             ComparisonReport.requireEqual(
                     comparison,
-                    "clients cannot write here yet. Remove the causes and run this command again, or add"
-                            + " --accept-differences. A copy that is deleted with 'barnabas topic delete' is copied"
-                            + " anew, without the records that the other cluster no longer has");
+                    "clients cannot write to this cluster yet. Fix the causes and run this command again,"
+                            + " or add --accept-differences. If you delete a copied topic with 'barnabas topic"
+                            + " delete', it is copied again, without the records that the source cluster no longer"
+                            + " has");
         }
-        ComparisonReport.requireEqual(comparison, "clients can write here all the same, as --accept-differences asks");
+        ComparisonReport.requireEqual(
+                comparison, "clients can write to this cluster anyway, because of --accept-differences");
         requireNoLateRecords(partitions, both.sourceEnds());
-        out.println(Counts.of(names.size(), "topic") + " with " + Counts.of(partitions.size(), "partition")
-                + " are here, and the positions of " + Counts.of(groupCount, "group") + "; "
-                + Counts.of(records, "record") + " compared and equal; clients can write to them");
+        out.println("Copied " + Counts.of(names.size(), "topic") + " with " + Counts.of(partitions.size(), "partition")
+                + ", and the offsets of " + Counts.of(groupCount, "group") + "; " + Counts.of(records, "record")
+                + " compared and equal; clients can write to them");
     }
 
     private Map<String, FinalComparison.Topic> compared(Map<String, Copy> copies) {
@@ -143,8 +145,10 @@ final class Cutover {
                 .map(partition -> PartitionRef.name(partition.id()))
                 .toList();
         if (!late.isEmpty()) {
-            throw new CommandFailedException("clients can write here now, but a client wrote to the other cluster in"
-                    + " the last moment, and these partitions lack its records: " + Following.named(late));
+            throw new CommandFailedException(
+                    "clients can now write to this cluster, but a client wrote to the source cluster at"
+                            + " the last moment, and those records are missing from these partitions: "
+                            + Following.named(late));
         }
     }
 }

@@ -28,10 +28,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "follow",
         description = {
-            "Copy topics of another Kafka cluster as they go on, with their settings and the positions of groups.",
-            "Every record keeps its offset, so consumers move over without a gap or a repetition. Runs until it "
-                    + "is stopped; started again it goes on. Clients can read the copies at any time, and write to them "
-                    + "after --finish."
+            "Continuously copy topics from another Kafka cluster, with their settings and group offsets.",
+            "Every record keeps its offset, so consumers can switch clusters without skipping or repeating"
+                    + " records. The command runs until it is stopped, and resumes when it is started again. Clients"
+                    + " can read the copied topics at any time, and can write to them after --finish."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -52,13 +52,16 @@ public final class FollowCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Parameters(paramLabel = "HOST[:PORT][,HOST[:PORT]...]", description = "Nodes of the other cluster to ask first.")
+    @Parameters(
+            paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
+            description = "The bootstrap servers of the source cluster.")
     private String other;
 
     @Option(
             names = "--source-config",
             paramLabel = "FILE",
-            description = "How to log in to the other cluster, as for Kafka's own tools.")
+            description = "A properties file with the TLS and authentication settings for the source cluster, as"
+                    + " for Kafka's tools.")
     private @Nullable Path otherConfig;
 
     @ArgGroup(multiplicity = "1")
@@ -67,39 +70,41 @@ public final class FollowCommand implements Runnable {
     /** The options that select topics. */
     static final class Which {
 
-        @Option(names = "--all", description = "Every topic, and each that is made later.")
+        @Option(names = "--all", description = "Copy all topics, including those created later.")
         private boolean all;
 
         @Option(
                 names = "--topic",
                 paramLabel = "TOPIC",
-                description = "A topic, or ^EXPRESSION for all that match. May be given several times.")
+                description = "A topic to copy, or ^EXPRESSION for all matching topics. May be repeated.")
         private List<String> topics = List.of();
     }
 
     @Option(
             names = "--replication-factor",
             paramLabel = "N",
-            description = "Copies of each partition here (default: the nodes' default.replication.factor).")
+            description = "The replication factor of the copied topics (default: the nodes'"
+                    + " default.replication.factor).")
     private @Nullable Short replicas;
 
     @Option(
             names = "--finish",
-            description = "When nothing is written to the other cluster any more: copy what is left, compare both"
-                    + " clusters, and let clients write here if they are equal. Exit code 1 if they are not.")
+            description = "Complete the migration after producers have stopped writing to the source: copy the"
+                    + " remaining records, compare both clusters, and make the topics writable if they are"
+                    + " equal. The exit code is 1 if they differ.")
     private boolean finish;
 
     @Option(
             names = "--compare-last",
             paramLabel = "N",
-            description = "With --finish: read only the last N offsets of each partition for the comparison"
-                    + " (default: all records, in both clusters).")
+            description = "With --finish: compare only the last N offsets of each partition (default: compare"
+                    + " all records).")
     private @Nullable Long compareLast;
 
     @Option(
             names = "--accept-differences",
             description =
-                    "With --finish: let clients write here even if the clusters differ. The exit code is still 1.")
+                    "With --finish: make the topics writable even if the clusters differ. The exit code is still 1.")
     private boolean acceptDifferences;
 
     @Override
@@ -119,7 +124,7 @@ public final class FollowCommand implements Runnable {
             PrintWriter out = progress.out();
             String sourceId = otherCluster.get(sourceAdmin.describeCluster().clusterId());
             if (sourceId.equals(cluster.get(admin.describeCluster().clusterId()))) {
-                throw new CommandFailedException(other + " is this cluster itself");
+                throw new CommandFailedException(other + " is this cluster; specify a different cluster as the source");
             }
             refuseMirrorTopics(admin, sourceId, selection);
             ClusterReader source = new ClusterReader(otherCluster, sourceAdmin);
@@ -145,7 +150,7 @@ public final class FollowCommand implements Runnable {
         new LinkClient(cluster, admin).ownersIfKnown().forEach((topic, link) -> {
             if (link.sourceClusterId().equals(sourceId) && selection.includes(topic)) {
                 throw new CommandFailedException("topic '" + topic + "' is a mirror topic of link '" + link.name()
-                        + "'; leave it out with --topic, or move over with 'barnabas link failover " + link.name()
+                        + "'; exclude it with --topic, or switch over with 'barnabas link failover " + link.name()
                         + "'");
             }
         });
@@ -169,7 +174,7 @@ public final class FollowCommand implements Runnable {
         } catch (PatternSyntaxException e) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "'" + e.getPattern() + "' is not a regular expression: " + e.getDescription(),
+                    "'" + e.getPattern() + "' is not a valid regular expression: " + e.getDescription(),
                     e);
         }
     }

@@ -92,8 +92,8 @@ final class Following implements AutoCloseable {
 
     private void warnOf(TopicPartition id, Destination.Removed removed) {
         if (removed.cause() == Destination.Removed.Cause.RETENTION && removed.from() > 0) {
-            warnings.add("warning: the other cluster has deleted offsets " + removed.from() + " to "
-                    + (removed.to() - 1) + " of " + PartitionRef.name(id) + " before they were copied");
+            warnings.add("warning: the source cluster deleted offsets " + removed.from() + " to " + (removed.to() - 1)
+                    + " of " + PartitionRef.name(id) + " before they were copied");
         }
     }
 
@@ -163,14 +163,14 @@ final class Following implements AutoCloseable {
             if (isSeen(true)) {
                 Map<TopicPartition, Long> ends = ends();
                 if (!leaderless.isEmpty()) {
-                    say("waiting for partitions that have no leader in the other cluster: " + named(leaderless));
+                    say("waiting for partitions that have no leader in the source cluster: " + named(leaderless));
                 } else if (!isCaughtUp()) {
                     say(status());
                 } else if (ends.equals(before)) {
                     trim();
                     return List.copyOf(partitions.values());
                 } else if (!before.isEmpty()) {
-                    say("waiting until nothing is written to the other cluster for a second");
+                    say("waiting until the source cluster has had no writes for one second");
                 }
                 before = ends;
             }
@@ -352,11 +352,11 @@ final class Following implements AutoCloseable {
                     + stuck.getFirst().trouble().orElse(""));
         }
         if (!leaderless.isEmpty()) {
-            problems.add("without a leader in the other cluster: " + named(leaderless));
+            problems.add("without a leader in the source cluster: " + named(leaderless));
         }
         if (!topics.abandoned().isEmpty()) {
-            problems.add(
-                    "copies without their original: " + named(topics.abandoned().keySet()));
+            problems.add("copied topics whose source topic is gone: "
+                    + named(topics.abandoned().keySet()));
         }
         return new Status(partitions.size(), behind, problems);
     }

@@ -69,10 +69,10 @@ final class FollowingTopics implements TopicDestination {
         List<String> unmatched = selection.unmatched(known);
         if (selected(known).isEmpty() || (isLastRun && !unmatched.isEmpty())) {
             throw new CommandFailedException(
-                    (unmatched.isEmpty() ? "the other cluster shows no topic" : String.join("; ", unmatched))
+                    (unmatched.isEmpty() ? "the source cluster returned no topics" : String.join("; ", unmatched))
                             + "; check the names, and that the user of --source-config may describe the topics");
         }
-        unmatched.forEach(message -> print("warning: " + message + "; it is copied if it appears"));
+        unmatched.forEach(message -> print("warning: " + message + "; it will be copied if it appears"));
     }
 
     /** Leaves out the topics that are only named like the schedule topic of a selected one, also if they are here already. */
@@ -150,9 +150,10 @@ final class FollowingTopics implements TopicDestination {
     }
 
     private static CommandFailedException notACopy(String topic) {
-        return new CommandFailedException("topic '" + topic + "' is here already, and is not a running copy from the"
-                + " other cluster: it was created here, or --finish has ended its copying; leave it out with --topic, or"
-                + " delete it if its records are not needed");
+        return new CommandFailedException("topic '" + topic
+                + "' already exists in this cluster and is not being copied from the source: it was created"
+                + " here, or --finish has completed its migration. Exclude it with --topic, or delete it if"
+                + " its records are not needed");
     }
 
     @Override
@@ -211,13 +212,14 @@ final class FollowingTopics implements TopicDestination {
                         case TopicFinding.NotACopy _ -> throw notACopy(topic);
                         case TopicFinding.SettingsUnreadable unreadable -> throw unreadable.cause();
                         case TopicFinding.Abandoned gone ->
-                            topic + " is not copied any more: " + gone.reason() + ". The copy keeps the earlier"
-                                    + " records; if they are not needed, run 'barnabas topic delete " + topic + "'";
+                            topic + " is no longer copied: " + gone.reason()
+                                    + ". The copy keeps the earlier records; if they are not needed, run 'barnabas"
+                                    + " topic delete " + topic + "'";
                         case TopicFinding.RetentionUnknown unknown ->
-                            "warning: the other cluster does not show retention.ms of " + topic
-                                    + ", so the copy has the default of this cluster, " + unknown.defaultMs();
+                            "warning: the source cluster does not report retention.ms of " + topic
+                                    + ", so the copied topic uses the default of this cluster, " + unknown.defaultMs();
                         case TopicFinding.SettingLeftOut left ->
-                            topic + ": " + left.change() + " is left out: " + left.reason();
+                            topic + ": " + left.change() + " is skipped: " + left.reason();
                     });
         }
     }

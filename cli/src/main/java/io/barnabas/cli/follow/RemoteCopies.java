@@ -108,7 +108,7 @@ final class RemoteCopies implements AutoCloseable {
     }
 
     private static <T> CompletableFuture<T> noLeader() {
-        return CompletableFuture.failedFuture(new ClusterException("the copy has no leader"));
+        return CompletableFuture.failedFuture(new ClusterException("the copied partition has no leader"));
     }
 
     private void readTails() {

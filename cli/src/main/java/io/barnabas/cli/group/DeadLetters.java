@@ -46,8 +46,9 @@ final class DeadLetters {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group);
         this.topic = cluster.config(admin, resource).get(SETTING).value();
         if (topic == null || topic.isEmpty()) {
-            throw new CommandFailedException("group '" + group + "' keeps no dead letters; to keep them from now on:"
-                    + " 'barnabas config set group:" + group + " " + SETTING + "=dlq." + group + "'");
+            throw new CommandFailedException("group '" + group
+                    + "' has no dead letter topic; to keep dead letters from now on, run 'barnabas config"
+                    + " set group:" + group + " " + SETTING + "=dlq." + group + "'");
         }
     }
 
@@ -132,8 +133,8 @@ final class DeadLetters {
                         home.position(),
                         home.text()
                                 .orElseThrow(() -> new CommandFailedException(
-                                        "too many gaps between the redriven dead letters to remember them;"
-                                                + " redrive the others too, without --filter")))));
+                                        "too many gaps between the redriven dead letters to track them;"
+                                                + " redrive the remaining dead letters without --filter")))));
         cluster.get(admin.alterConsumerGroupOffsets(memory(), offsets).all());
     }
 }

@@ -5,8 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of commands about groups of consumers. */
 @Command(
         name = "group",
-        description =
-                "Show consumer groups and their lag, reset their offsets, redrive their dead letters, delete the groups.",
+        description = "Inspect and delete groups, reset their offsets, and redrive their dead letters.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {

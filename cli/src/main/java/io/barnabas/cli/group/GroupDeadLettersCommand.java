@@ -24,9 +24,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "dead-letters",
         description = {
-            "Show the dead letters of a share group: records that were rejected, or delivered too often.",
-            "They are in the topic that the group's errors.deadletterqueue.topic.name names; 'group redrive' "
-                    + "writes them back to their partitions."
+            "Show the dead letters of a share group, which are records that were rejected or delivered too"
+                    + " many times.",
+            "Dead letters are stored in the topic set by the group's errors.deadletterqueue.topic.name."
+                    + " 'group redrive' writes them back to their original partitions."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -54,10 +55,16 @@ final class GroupDeadLettersCommand implements Runnable {
     @Parameters(paramLabel = "GROUP", description = "The share group's id.")
     private String group;
 
-    @Option(names = "--filter", paramLabel = "TEXT", description = "Only those with this text in key or value.")
+    @Option(
+            names = "--filter",
+            paramLabel = "TEXT",
+            description = "Select only dead letters whose key or value contains this text.")
     private Optional<String> filter = Optional.empty();
 
-    @Option(names = "--max", defaultValue = "100", description = "Show at most this many (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--max",
+            defaultValue = "100",
+            description = "The maximum number of dead letters to show (default: ${DEFAULT-VALUE}).")
     private int max;
 
     @Override

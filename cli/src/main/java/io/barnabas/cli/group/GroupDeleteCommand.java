@@ -25,8 +25,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "delete",
         description = {
-            "Delete groups that have no members, with all that they have committed.",
-            "With --topic only what they have committed there; members may go on with other topics."
+            "Delete groups that have no members, including their committed offsets.",
+            "With --topic, only the offsets for that topic are deleted, and members may keep consuming other topics."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -56,7 +56,7 @@ final class GroupDeleteCommand implements Runnable {
             names = "--topic",
             paramLabel = "TOPIC[:P]",
             converter = PartitionRef.Converter.class,
-            description = "Only the positions on a topic, or on one partition of it. May be given several times.")
+            description = "Delete only the offsets for this topic or partition. May be repeated.")
     private List<PartitionRef> topics = List.of();
 
     @Override

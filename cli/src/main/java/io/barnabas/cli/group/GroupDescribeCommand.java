@@ -35,10 +35,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "describe",
         description = {
-            "Show a group's state and coordinator, its members and the partitions they have.",
-            "Of a Streams group the active and standby tasks, and the topics of each subtopology.",
-            "Of a share group also how far it is: the first record that is not done and when it was written, how "
-                    + "many are left, and of those that were given out how often, and which member has them now."
+            "Show a group's state, coordinator, members and assigned partitions.",
+            "For a Streams group, the output also shows the active and standby tasks, and the topics of"
+                    + " each subtopology.",
+            "For a share group, the output also shows the progress: the first unfinished record and its"
+                    + " timestamp, and the number of records left. For records in flight, it shows the delivery"
+                    + " count and the member that holds them."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas group describe billing"})
@@ -65,7 +67,7 @@ final class GroupDescribeCommand implements Runnable {
                     .filter(listed -> listed.groupId().equals(group))
                     .findFirst()
                     .orElseThrow(() -> new CommandFailedException(
-                            "there is no group '" + group + "'; 'barnabas group list' shows all"));
+                            "there is no group '" + group + "'; 'barnabas group list' lists the groups"));
             if (listing.type().equals(Optional.of(GroupType.SHARE))) {
                 describeShare(admin);
                 return;

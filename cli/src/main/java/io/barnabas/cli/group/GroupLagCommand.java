@@ -31,13 +31,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "lag",
         description = {
-            "Show how far a group is behind on every partition, and whether that matters.",
-            "Its commits over a while tell:",
-            "  ok       it was at the end, or keeps up",
-            "  lagging  it commits, but falls behind further and further",
-            "  stalled  there is something to read, and it commits nothing",
-            "  none     it has committed nothing yet",
-            "Records that were deleted before the group read them are not lag; the column DELETED counts them.",
+            "Show a group's lag on each partition, and whether the group is keeping up.",
+            "The command watches the group's commits for a while, and reports one of these states:",
+            "  ok       the group reached the end, or is keeping up",
+            "  lagging  the group commits, but its lag keeps growing",
+            "  stalled  there are records to read, but the group commits nothing",
+            "  none     the group has not committed an offset yet",
+            "Records that were deleted before the group read them do not count as lag. The DELETED column"
+                    + " shows them.",
             "The window should be longer than the time between the group's commits."
         },
         mixinStandardHelpOptions = true,
@@ -72,10 +73,12 @@ final class GroupLagCommand implements Runnable {
             description = "How long to watch the commits, such as 30s or 5m (default: ${DEFAULT-VALUE}).")
     private Duration window;
 
-    @Option(names = "--now", description = "Show the lag at once, with a verdict only where it is plain.")
+    @Option(
+            names = "--now",
+            description = "Show the lag immediately, with a state only where no observation is needed.")
     private boolean now;
 
-    @Option(names = "--watch", description = "Show it again every second until interrupted.")
+    @Option(names = "--watch", description = "Refresh the output every second until interrupted.")
     private boolean watch;
 
     private final Map<TopicPartition, LagWindow> windows = new HashMap<>();
@@ -86,9 +89,9 @@ final class GroupLagCommand implements Runnable {
         try (Admin admin = cluster.admin()) {
             GroupOffsetsClient group = new GroupOffsetsClient(cluster, admin, this.group);
             if (group.isShare()) {
-                throw new CommandFailedException(
-                        "'" + this.group + "' is a share group, which commits nothing; 'barnabas" + " group describe "
-                                + this.group + "' shows how much is left");
+                throw new CommandFailedException("'" + this.group
+                        + "' is a share group, which does not commit offsets; 'barnabas group describe " + this.group
+                        + "' shows how many records are left");
             }
             SortedMap<TopicPartition, Position> positions = look(group);
             if (!now && !watch && !settled(positions)) {

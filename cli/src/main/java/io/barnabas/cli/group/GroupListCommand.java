@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** Lists groups. */
 @Command(
         name = "list",
-        description = "List groups: their kind, what they are for, and their state.",
+        description = "List all groups with their type, purpose and state.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas group list"})
 final class GroupListCommand implements Runnable {

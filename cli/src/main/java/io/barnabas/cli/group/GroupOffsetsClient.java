@@ -115,7 +115,7 @@ final class GroupOffsetsClient {
             throw unknown();
         }
         if (hasMembers()) {
-            throw new CommandFailedException("group '" + group + "' has members; stop them first");
+            throw new CommandFailedException("group '" + group + "' has active members; stop them first");
         }
     }
 
@@ -140,12 +140,12 @@ final class GroupOffsetsClient {
                 .findFirst()
                 .ifPresent(topic -> {
                     throw new CommandFailedException(
-                            "members of group '" + group + "' read topic " + topic + "; stop them first");
+                            "members of group '" + group + "' are consuming topic " + topic + "; stop them first");
                 });
     }
 
     private CommandFailedException unknown() {
-        return new CommandFailedException("there is no group '" + group + "'; 'barnabas group list' shows all");
+        return new CommandFailedException("there is no group '" + group + "'; 'barnabas group list' lists the groups");
     }
 
     /** Sets the group's committed offsets, or a share group's start offsets. This creates a group that does not exist. */

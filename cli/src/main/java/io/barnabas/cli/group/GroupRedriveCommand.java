@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "redrive",
         description = {
-            "Write the dead letters of a share group back to the partitions that they come from, as new records.",
-            "Each is sent once, however often the command runs."
+            "Write the dead letters of a share group back to their original partitions as new records.",
+            "Each dead letter is sent only once, even if you run the command again."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -66,10 +66,13 @@ final class GroupRedriveCommand implements Runnable {
     @Parameters(paramLabel = "GROUP", description = "The share group's id.")
     private String group;
 
-    @Option(names = "--filter", paramLabel = "TEXT", description = "Only those with this text in key or value.")
+    @Option(
+            names = "--filter",
+            paramLabel = "TEXT",
+            description = "Select only dead letters whose key or value contains this text.")
     private Optional<String> filter = Optional.empty();
 
-    @Option(names = "--dry-run", description = "Tell how many there are, and send none.")
+    @Option(names = "--dry-run", description = "Count the dead letters, but do not send them.")
     private boolean dryRun;
 
     /** @param gone the dead letters whose records have been deleted */
@@ -142,10 +145,9 @@ final class GroupRedriveCommand implements Runnable {
             answer.get();
         } catch (ExecutionException e) {
             throw new CommandFailedException(
-                    "a dead letter was not written: " + Causes.message(e) + ". " + before
-                            + " dead letters were redriven before;"
-                            + " the same command redrives the rest, and those of the last " + now
-                            + " that were written a second time",
+                    "a dead letter could not be written: " + Causes.message(e) + ". " + before
+                            + " dead letters were redriven before the failure. Run the same command to redrive the"
+                            + " rest; any of the last " + now + " that were already written will be written twice",
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -174,8 +176,8 @@ final class GroupRedriveCommand implements Runnable {
                     return Optional.empty();
                 }
             }
-            throw new CommandFailedException("no answer in time from the leader of " + source.topic() + ":"
-                    + source.partition() + ", which has the record of a dead letter; run the same command again");
+            throw new CommandFailedException("timed out waiting for the leader of " + source.topic() + ":"
+                    + source.partition() + ", which stores the record of a dead letter; run the same command again");
         } catch (OffsetOutOfRangeException e) {
             // The caller reports it with the other records that are gone.
         }

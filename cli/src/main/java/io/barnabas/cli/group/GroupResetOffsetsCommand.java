@@ -43,9 +43,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "reset-offsets",
         description = {
-            "Set a group's positions; its consumers must be stopped.",
-            "Without --topic, on all partitions that it has committed on. A position outside of the partition "
-                    + "becomes its beginning or end."
+            "Reset the offsets of a group whose consumers are stopped.",
+            "Without --topic, the command resets every partition for which the group has committed an"
+                    + " offset. An offset that is out of range is replaced by the start or end of the partition."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -71,20 +71,20 @@ final class GroupResetOffsetsCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Parameters(paramLabel = "GROUP", description = "The group's id; one that does not exist yet needs --topic.")
+    @Parameters(paramLabel = "GROUP", description = "The group's id. A group that does not exist yet requires --topic.")
     private String group;
 
     @Option(
             names = "--topic",
             paramLabel = "TOPIC[:P]",
             converter = PartitionRef.Converter.class,
-            description = "A topic, or one partition of it. May be given several times.")
+            description = "Reset only this topic or partition. May be repeated.")
     private List<PartitionRef> topics = List.of();
 
     @Option(
             names = "--share",
-            description = "Create a group that does not exist yet as a share group, for 'take' and share consumers"
-                    + " (default: as a consumer group).")
+            description = "If the group does not exist, create it as a share group, for 'take' and share"
+                    + " consumers (default: create a consumer group).")
     private boolean share;
 
     @ArgGroup(multiplicity = "1")
@@ -93,23 +93,26 @@ final class GroupResetOffsetsCommand implements Runnable {
     /** The options for the new position. */
     static final class Where {
 
-        @Option(names = "--to-earliest", description = "The first record kept.")
+        @Option(names = "--to-earliest", description = "Reset to the earliest available offset.")
         private boolean earliest;
 
-        @Option(names = "--to-latest", description = "The end.")
+        @Option(names = "--to-latest", description = "Reset to the end of each partition.")
         private boolean latest;
 
-        @Option(names = "--to-offset", paramLabel = "N", description = "An offset.")
+        @Option(names = "--to-offset", paramLabel = "N", description = "Reset to this offset.")
         private @Nullable Long offset;
 
-        @Option(names = "--shift-by", paramLabel = "N", description = "Move by N records, back if N is negative.")
+        @Option(
+                names = "--shift-by",
+                paramLabel = "N",
+                description = "Shift each offset by N records; a negative N moves it back.")
         private @Nullable Long shift;
 
         @Option(
                 names = "--to-datetime",
                 paramLabel = "TIME",
                 converter = From.TimeConverter.class,
-                description = "The first record at or after a time like 2026-11-21T10:00 (UTC),"
+                description = "Reset to the first record at or after a time such as 2026-11-21T10:00 (UTC),"
                         + " 2026-11-21T10:00+01:00 or @EPOCH_MS.")
         private From.@Nullable Time datetime;
 
@@ -117,17 +120,21 @@ final class GroupResetOffsetsCommand implements Runnable {
                 names = "--by-duration",
                 paramLabel = "TIME",
                 converter = Durations.Converter.class,
-                description = "The first record from this long ago on, such as 30m, 2h or PT1H30M.")
+                description = "Reset to the first record written within this time before now, such as 30m, 2h or"
+                        + " PT1H30M.")
         private @Nullable Duration duration;
 
-        @Option(names = "--to-group", paramLabel = "GROUP", description = "Where another group is.")
+        @Option(
+                names = "--to-group",
+                paramLabel = "GROUP",
+                description = "Reset to the committed offsets of another group.")
         private @Nullable String group;
 
         @Option(
                 names = "--to-file",
                 paramLabel = "FILE",
-                description = "What 'group lag GROUP --now --output json' has shown, or lines TOPIC,PARTITION,OFFSET as"
-                        + " Kafka's tool exports them.")
+                description = "Reset to the offsets in a file: either the output of 'group lag GROUP --now"
+                        + " --output json', or TOPIC,PARTITION,OFFSET lines as exported by Kafka's tool.")
         private @Nullable Path file;
 
         private boolean isElsewhere() {
@@ -143,8 +150,8 @@ final class GroupResetOffsetsCommand implements Runnable {
             GroupOffsetsClient positions = new GroupOffsetsClient(cluster, admin, group);
             boolean isShare = positions.type().map(GroupType.SHARE::equals).orElse(share);
             if (share && !isShare) {
-                throw new CommandFailedException("group '" + group + "' exists and is not a share group; choose another"
-                        + " name, or leave out --share");
+                throw new CommandFailedException(
+                        "group '" + group + "' exists and is not a share group; choose another name, or omit --share");
             }
             requireNoMembers(positions);
             SortedMap<TopicPartition, OffsetAndMetadata> committed = positions.committed();
@@ -192,8 +199,8 @@ final class GroupResetOffsetsCommand implements Runnable {
 
     private void requireNoMembers(GroupOffsetsClient positions) {
         if (positions.hasMembers()) {
-            throw new CommandFailedException(
-                    "group '" + group + "' has members; stop them first, or they would go on from where they are");
+            throw new CommandFailedException("group '" + group
+                    + "' has active members; stop them first, or they would continue from their current offsets");
         }
     }
 
@@ -214,8 +221,8 @@ final class GroupResetOffsetsCommand implements Runnable {
                 .map(PartitionRef::name)
                 .collect(Collectors.joining(", "));
         if (!without.isEmpty()) {
-            throw new CommandFailedException("group '" + group + "' has no position on " + without
-                    + " that could be shifted; --to-earliest, --to-latest or --to-offset give it one");
+            throw new CommandFailedException("group '" + group + "' has no committed offset to shift on " + without
+                    + "; set one with --to-earliest, --to-latest or --to-offset");
         }
     }
 
@@ -231,8 +238,8 @@ final class GroupResetOffsetsCommand implements Runnable {
         if (partitions.isEmpty()) {
             throw new CommandFailedException(
                     where.isElsewhere()
-                            ? "there is no position to take over"
-                            : "group '" + group + "' has committed nothing; name the topics with --topic");
+                            ? "there are no offsets to copy"
+                            : "group '" + group + "' has no committed offsets; specify the topics with --topic");
         }
         return partitions;
     }

@@ -40,7 +40,7 @@ final class SavedPositions {
             String text = UserText.read(file);
             return text.stripLeading().startsWith("[") ? json(text) : lines(text, group);
         } catch (IOException | InvalidJsonException | IllegalArgumentException e) {
-            throw new CommandFailedException("cannot read positions from " + file + ": " + Failures.line(e), e);
+            throw new CommandFailedException("cannot read offsets from " + file + ": " + Failures.line(e), e);
         }
     }
 
@@ -48,7 +48,7 @@ final class SavedPositions {
         Map<TopicPartition, Long> positions = new HashMap<>();
         for (JsonNode row : JsonText.read(text)) {
             if (!row.path("topic").isTextual() || !row.has("partition") || !row.has("committed")) {
-                throw new IllegalArgumentException("a row lacks its topic, partition or committed");
+                throw new IllegalArgumentException("a row is missing the field topic, partition or committed");
             }
             if (!row.get("committed").isNull()) {
                 int partition = (int) WholeNumber.of("partition", row.get("partition"), 0, Integer.MAX_VALUE);
@@ -65,7 +65,7 @@ final class SavedPositions {
         Long earlier = positions.put(partition, offset);
         if (earlier != null && earlier != offset) {
             throw new IllegalArgumentException(
-                    PartitionRef.name(partition) + " has two positions, " + earlier + " and " + offset);
+                    PartitionRef.name(partition) + " has two offsets, " + earlier + " and " + offset);
         }
     }
 
@@ -95,7 +95,7 @@ final class SavedPositions {
         }
         if (positions.isEmpty() && !others.isEmpty()) {
             throw new IllegalArgumentException(
-                    "it has no position of group '" + group + "', only of " + String.join(", ", others));
+                    "the file has no offsets for group '" + group + "', only for " + String.join(", ", others));
         }
         return positions;
     }

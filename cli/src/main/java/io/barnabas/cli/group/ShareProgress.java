@@ -175,7 +175,7 @@ final class ShareProgress {
             }
             return underWay;
         } catch (IOException e) {
-            throw new CommandFailedException("the group's coordinator gave no answer: " + e.getMessage(), e);
+            throw new CommandFailedException("the group's coordinator did not respond: " + e.getMessage(), e);
         }
     }
 }

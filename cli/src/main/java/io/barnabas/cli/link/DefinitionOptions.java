@@ -15,25 +15,27 @@ final class DefinitionOptions {
     @Option(
             names = "--source-config",
             paramLabel = "FILE",
-            description =
-                    "How to log in to the source, as for Kafka's own tools. The cluster stores the password and the"
-                            + " content of the trust and key stores, and never shows them again.")
+            description = "A properties file with the TLS and authentication settings for the source cluster, as"
+                    + " for Kafka's tools. This cluster stores the password and the contents of the trust"
+                    + " store and key store, and never shows them again.")
     private @Nullable Path sourceConfig;
 
     @Option(
             names = "--topic",
             paramLabel = "TOPIC",
-            description = "A topic, or ^EXPRESSION for all that match, also those created later. May be given several"
-                    + " times.")
+            description = "A topic to mirror, or ^EXPRESSION for all matching topics, including those created"
+                    + " later. May be repeated.")
     private @Nullable List<String> topics;
 
-    @Option(names = "--all", description = "Every topic, also those created later. A new link has this by default.")
+    @Option(
+            names = "--all",
+            description = "Mirror all topics, including those created later. This is the default for a new link.")
     private boolean all;
 
     @Option(
             names = "--replication-factor",
             paramLabel = "N",
-            description = "Replicas of each partition of a new mirror topic (default: the nodes'"
+            description = "The replication factor of new mirror topics (default: the nodes'"
                     + " default.replication.factor).")
     private @Nullable Integer replicationFactor;
 

@@ -59,8 +59,8 @@ record DrainWatch(LinkClient client, String link, Progress progress) {
             }
             throw new CommandFailedException(
                     Failures.line(e)
-                            + ". Unless the link has failed over, this cluster opens the source's topics again as"
-                            + " soon as it can; run the command again",
+                            + ". Unless the link has failed over, this cluster makes the source's topics writable"
+                            + " again as soon as it can; run the command again",
                     e.getCause());
         }
     }

@@ -26,15 +26,18 @@ final class FailoverText {
         if (report.outcome() != Outcome.DRAINED && Boolean.TRUE.equals(report.sourceAnswers())) {
             lines.add(
                     isDryRun
-                            ? "The source at " + report.source() + " answers, so a failover without --drain asks first."
-                            : "warning: the source at " + report.source() + " still answers. Stop its producers: their"
-                                    + " records do not arrive here any more.");
+                            ? "The source at " + report.source()
+                                    + " is reachable, so a failover without --drain asks for confirmation."
+                            : "warning: the source at " + report.source()
+                                    + " is still reachable. Stop its producers: their records are no longer"
+                                    + " mirrored to this cluster.");
         }
         lines.add(
                 isDryRun
                         ? "This was a dry run: nothing was changed"
-                        : "Point the clients at this cluster. If the source is a Barnabas cluster, 'barnabas link reverse "
-                                + report.link() + "' makes it follow this one.");
+                        : "Point the clients at this cluster. If the source is a Barnabas cluster,"
+                                + " 'barnabas link reverse " + report.link()
+                                + "' makes it the standby of this cluster.");
         lines.stream().map(Controls::shown).forEach(out::println);
         out.flush();
     }
@@ -43,8 +46,10 @@ final class FailoverText {
     static List<String> question(FailoverReport report) {
         List<String> lines = new ArrayList<>(losses(report));
         lines.addAll(obstacles(report));
-        lines.add("The source at " + report.source() + " still answers. After a failover both clusters take writes, and"
-                + " their topics diverge. 'barnabas link failover " + report.link() + " --drain' loses nothing.");
+        lines.add("The source at " + report.source()
+                + " is still reachable. After a failover, both clusters accept writes, and their topics"
+                + " diverge. To switch without losing records, use 'barnabas link failover " + report.link()
+                + " --drain'.");
         return lines;
     }
 
@@ -59,7 +64,7 @@ final class FailoverText {
             case FAILED_OVER -> "Link " + report.link() + " has failed over. Clients can write to " + what;
             case DRAINED -> "Link " + report.link() + " is drained and has failed over. Clients can write to " + what;
             case ALREADY_FAILED_OVER ->
-                "Link " + report.link() + " has failed over before. Clients can write to " + what;
+                "Link " + report.link() + " has already failed over. Clients can write to " + what;
         };
     }
 
@@ -70,9 +75,9 @@ final class FailoverText {
             if (!partitions.isEmpty()) {
                 lines.add("warning: clients cannot write to " + Words.some(partitions) + " until "
                         + switch (obstacle) {
-                            case NO_LEADER -> "a leader is elected; 'barnabas status' says why there is none.";
+                            case NO_LEADER -> "a leader is elected; 'barnabas status' shows why there is none.";
                             case TOO_FEW_REPLICAS -> "enough replicas are in sync; see 'barnabas status'.";
-                            case NOT_OPEN -> "the leader has opened the topic.";
+                            case NOT_OPEN -> "the leader has made the topic writable.";
                         });
             }
         }
@@ -92,19 +97,20 @@ final class FailoverText {
     static void requireSuccess(FailoverReport report, boolean isDrain) {
         List<String> closed = report.blockedBy(Obstacle.NOT_OPEN);
         if (!closed.isEmpty()) {
-            throw new CommandFailedException("the link has failed over, but " + Words.some(closed) + " did not take"
-                    + " writes in time; run the command again, or see 'barnabas status'");
+            throw new CommandFailedException("the link has failed over, but " + Words.some(closed)
+                    + " did not become writable in time; run the command again, or see 'barnabas status'");
         }
         if (isDrain && report.outcome() != Outcome.DRAINED) {
             throw new CommandFailedException(
-                    "the link had failed over before, so this drain cannot show that nothing is lost");
+                    "the link had already failed over, so this drain cannot verify that nothing was lost");
         }
         Long missing = report.missingOffsets();
         if (report.outcome() == Outcome.DRAINED && (missing == null || missing > 0)) {
-            throw new CommandFailedException("clients can write here now, but "
+            throw new CommandFailedException("clients can now write to this cluster, but "
                     + (missing == null
                             ? "the source did not answer the last check for late records"
-                            : "a client wrote to the source in the last moment, and its records are missing here"));
+                            : "a client wrote to the source at the last moment, and those records"
+                                    + " are missing from this cluster"));
         }
     }
 }

@@ -14,8 +14,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "clear-gaps",
         description = {
-            "Stop reporting the records that the source removed before they were mirrored.",
-            "The records stay missing, and the logs of the nodes still name them. Later gaps are reported again."
+            "Stop reporting gaps, which are records that the source deleted before they were mirrored.",
+            "The records remain missing, and the node logs still list them. New gaps are reported as usual."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas link clear-gaps paris"})
@@ -33,6 +33,6 @@ final class LinkClearGapsCommand implements Runnable {
     @Override
     public void run() {
         LinkClient.ask(cluster, LinkRequest.of(Action.CLEAR_GAPS, name), LinkView.class);
-        spec.commandLine().getOut().println("Link " + name + " reports no gaps any more");
+        spec.commandLine().getOut().println("Cleared the reported gaps of link " + name);
     }
 }

@@ -132,9 +132,9 @@ public final class LinkClient {
                 : ((ListPartitionReassignmentsResponseData) response).errorCode();
         return new CommandFailedException(
                 error == Errors.CLUSTER_AUTHORIZATION_FAILED.code()
-                        ? "this user may not " + (isOrder ? "alter" : "describe") + " the cluster at "
-                                + cluster.bootstrap() + "; 'barnabas acl list' shows the access rules"
+                        ? "this user is not authorized to " + (isOrder ? "alter" : "describe") + " the cluster at "
+                                + cluster.bootstrap() + "; 'barnabas acl list' shows the ACLs"
                         : "node " + node.id() + " of the cluster at " + cluster.bootstrap()
-                                + " has no links: it runs Apache Kafka or an earlier release of Barnabas");
+                                + " does not support links: it runs Apache Kafka or an earlier release of Barnabas");
     }
 }

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of link commands. */
 @Command(
         name = "link",
-        description = "Make this cluster the standby of another one, and fail over to it.",
+        description = "Manage links, which make this cluster the standby of another cluster.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {

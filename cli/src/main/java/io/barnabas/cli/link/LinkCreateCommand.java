@@ -19,9 +19,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "create",
         description = {
-            "Mirror another cluster, Barnabas or Kafka, in this one.",
-            "The nodes copy its records at the same offsets, and its topic settings, group offsets, schemas, ACLs, quotas"
-                    + " and users. Clients can read the mirror topics, and write to them after a failover."
+            "Create a link that mirrors another Barnabas or Kafka cluster to this cluster.",
+            "The nodes copy the source's records at the same offsets, along with its topic settings, group"
+                    + " offsets, schemas, ACLs, quotas and users. Clients can read the mirror topics at any time,"
+                    + " and can write to them after a failover."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -41,20 +42,21 @@ final class LinkCreateCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Parameters(paramLabel = "NAME", description = "A name for the link, such as the place of the source.")
+    @Parameters(paramLabel = "NAME", description = "A name for the link, such as the location of the source.")
     private String name;
 
     @Option(
             names = "--from",
             required = true,
             paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
-            description = "Nodes of the source, as the nodes of this cluster reach them.")
+            description =
+                    "The bootstrap servers of the source, at addresses that the nodes of this cluster can" + " reach.")
     private String from;
 
     @Mixin
     private DefinitionOptions definition;
 
-    @Option(names = "--dry-run", description = "Make the same checks, show what would be mirrored, and change nothing.")
+    @Option(names = "--dry-run", description = "Run the checks and show what would be mirrored, but change nothing.")
     private boolean dryRun;
 
     @Override
@@ -71,6 +73,6 @@ final class LinkCreateCommand implements Runnable {
         messages.println(
                 dryRun
                         ? "This was a dry run: nothing was changed"
-                        : "'barnabas link status " + name + "' shows how far it is behind");
+                        : "'barnabas link status " + name + "' shows its lag");
     }
 }

@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         description = {
             "Delete a link and its stored password.",
-            "No topic is deleted. Mirror topics stay read-only, and a new link continues them; to write to them, run"
-                    + " 'barnabas link failover' first."
+            "No topics are deleted. Mirror topics stay read-only, and a new link can continue to mirror"
+                    + " them. To make them writable, run 'barnabas link failover' first."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas link delete paris --dry-run", "  barnabas link delete paris"})
@@ -65,8 +65,9 @@ final class LinkDeleteCommand implements Runnable {
             return "It has no mirror topics.";
         }
         if (link.state().equals(LinkView.REVERSING)) {
-            return "Its topics stay read-only, and may still have records that the source lacks. 'barnabas link reverse'"
-                    + " begins again, and 'barnabas config unset topic:NAME follows' opens a topic as it is.";
+            return "Its topics stay read-only, and may still have records that the source does not have."
+                    + " 'barnabas link reverse' restarts the reversal, and 'barnabas config unset topic:NAME"
+                    + " follows' makes a topic writable as it is.";
         }
         return link.state().equals(LinkView.FAILED_OVER)
                 ? "Its topics stay writable. Without its fork offsets, 'barnabas link reverse' cannot make the old source"

@@ -31,9 +31,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "failover",
         description = {
-            "Stop mirroring, and let clients write to this cluster.",
-            "It needs no answer from the source, and prints what may be lost. If the source still answers, it asks"
-                    + " first. It can be repeated at any time."
+            "Stop mirroring and make the mirror topics writable.",
+            "The source does not have to be reachable. The command prints what may be lost, and asks for"
+                    + " confirmation if the source is still reachable. You can safely run it again."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -70,16 +70,16 @@ final class LinkFailoverCommand implements Runnable {
 
     @Option(
             names = "--drain",
-            description =
-                    "Switch without loss: close the source's topics to producers, or wait until they are quiet, copy"
-                            + " the rest, and compare both clusters. If that fails, the link and the source go on as before.")
+            description = "Switch without losing records: close the source's topics to producers or wait until"
+                    + " they are idle, copy the remaining records, and compare both clusters. If this fails,"
+                    + " the link and the source continue as before.")
     private boolean drain;
 
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
             converter = Durations.Converter.class,
-            description = "With --drain: give up after this time (default: 5m).")
+            description = "With --drain: the maximum time to wait (default: 5m).")
     private @Nullable Duration timeout;
 
     @Option(
@@ -91,7 +91,7 @@ final class LinkFailoverCommand implements Runnable {
 
     @Option(
             names = "--compare-all",
-            description = "With --drain: compare all records. Producers are stopped meanwhile.")
+            description = "With --drain: compare all records. Producers cannot write during the comparison.")
     private boolean compareAll;
 
     @Override
@@ -116,7 +116,7 @@ final class LinkFailoverCommand implements Runnable {
                 "--timeout, --compare-last and --compare-all need --drain");
         require(compareLast == null || !compareAll, "give --compare-last or --compare-all, not both");
         require(compareLast == null || compareLast > 0, "--compare-last must be at least 1");
-        require(timeout == null || timeout.isPositive(), "--timeout must be longer than 0");
+        require(timeout == null || timeout.isPositive(), "--timeout must be greater than 0");
     }
 
     private void require(boolean condition, String message) {
@@ -154,7 +154,7 @@ final class LinkFailoverCommand implements Runnable {
                 throw e;
             }
             throw new CommandFailedException(
-                    Failures.line(e) + ". The link may be paused or failed over by now; run the command again",
+                    Failures.line(e) + ". The link may already be paused or failed over; run the command again",
                     e.getCause());
         }
     }

@@ -14,8 +14,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "pause",
         description = {
-            "Stop mirroring for a while.",
-            "The mirror topics stay read-only. Records that the source deletes meanwhile cannot be mirrored later."
+            "Pause mirroring until the link is resumed.",
+            "The mirror topics stay read-only. Records that the source deletes during the pause cannot be"
+                    + " mirrored later."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas link pause paris"})

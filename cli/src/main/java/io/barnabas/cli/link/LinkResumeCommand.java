@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 /** Resumes a paused link. */
 @Command(
         name = "resume",
-        description = "Continue mirroring where a paused link has stopped.",
+        description = "Resume mirroring from where a paused link stopped.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas link resume paris"})
 final class LinkResumeCommand implements Runnable {
@@ -32,6 +32,6 @@ final class LinkResumeCommand implements Runnable {
         LinkClient.ask(cluster, LinkRequest.of(Action.RESUME, name), LinkView.class);
         spec.commandLine()
                 .getOut()
-                .println("Link " + name + " is active; 'barnabas link status " + name + "' shows how far it is behind");
+                .println("Link " + name + " is active; 'barnabas link status " + name + "' shows its lag");
     }
 }

@@ -41,12 +41,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "reverse",
         description = {
-            "Make the old cluster the standby of this one, after a failover.",
-            "Run it against the new primary. The old cluster closes its topics, saves the records that the new primary lacks"
-                    + " to lost.TOPIC, truncates them, and follows. It continues by itself if this command is interrupted;"
-                    + " run it again to wait for the end.",
-            "--from, --source-config and --topic define the old cluster's link, whose source is this cluster. By default"
-                    + " it has this command's login, and the topics of the link that has failed over."
+            "Make the old primary the standby of this cluster after a failover.",
+            "Run this command against the new primary. The old cluster closes its topics to producers,"
+                    + " saves the records that the new primary does not have to lost.TOPIC, truncates them, and"
+                    + " starts mirroring. If you interrupt the command, the reversal continues; run the command"
+                    + " again to wait for it.",
+            "--from, --source-config and --topic define the old cluster's new link, whose source is this"
+                    + " cluster. By default, that link uses this command's credentials and the topics of the link"
+                    + " that failed over."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -79,29 +81,29 @@ final class LinkReverseCommand implements Runnable {
     @Mixin
     private Confirmation confirmation;
 
-    @Parameters(paramLabel = "LINK", description = "The link that has failed over.")
+    @Parameters(paramLabel = "LINK", description = "The name of the link that failed over.")
     private String name;
 
     @Option(
             names = "--old-cluster",
             paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
-            description = "Nodes of the old cluster, as this command reaches them (default: the link's source).")
+            description = "The bootstrap servers of the old cluster, at addresses that this command can reach"
+                    + " (default: the link's source).")
     private @Nullable String oldCluster;
 
     @Option(
             names = "--old-config",
             paramLabel = "FILE",
-            description =
-                    "How this command logs in to the old cluster, as a user who may alter it (default: the file that"
-                            + " was written when that cluster was made secure on this machine, if it was).")
+            description = "A client properties file for the old cluster, for a user who may alter that cluster"
+                    + " (default: the file that was written when that cluster was secured on this machine,"
+                    + " if there is one).")
     private @Nullable Path oldConfig;
 
     @Option(
             names = "--from",
             paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
-            description =
-                    "Nodes of this cluster, as the old cluster reaches them (default: the addresses that they give"
-                            + " this command).")
+            description = "The bootstrap servers of this cluster, at addresses that the old cluster can reach"
+                    + " (default: the addresses that the nodes advertise to this command).")
     private @Nullable String from;
 
     @Mixin
@@ -110,8 +112,8 @@ final class LinkReverseCommand implements Runnable {
     @Option(
             names = "--overwrite",
             paramLabel = "TOPIC",
-            description = "A topic that was created on each cluster separately. The old cluster's records are saved and"
-                    + " replaced. May be given several times.")
+            description = "A topic that was created separately on each cluster. Its records on the old cluster"
+                    + " are saved and then replaced. May be repeated.")
     private List<String> overwritten = new ArrayList<>();
 
     @Option(
@@ -154,8 +156,8 @@ final class LinkReverseCommand implements Runnable {
         Optional<Path> ownLogin = cluster.loginFile();
         if (settings == null && ownLogin.isPresent()) {
             settings = SourceConfig.read(ownLogin.get(), err);
-            err.println("note: the old cluster's link stores the login of " + ownLogin.get()
-                    + "; --source-config gives it another");
+            err.println("note: the old cluster's link stores the credentials from " + ownLogin.get()
+                    + "; use --source-config to store different credentials");
         }
         return new LinkSpec(
                 given.id(),
@@ -170,8 +172,9 @@ final class LinkReverseCommand implements Runnable {
         ClusterClient old =
                 new ClusterClient(oldCluster != null ? oldCluster : String.join(",", link.addresses()), oldConfig);
         if (oldCluster == null && old.loginFile().isEmpty() && !link.security().equals("PLAINTEXT")) {
-            throw new CommandFailedException("the old cluster expects " + link.security() + "; give a login with"
-                    + " --old-config FILE, since the link's password never leaves the nodes");
+            throw new CommandFailedException("the old cluster expects " + link.security()
+                    + "; provide credentials with --old-config FILE, because the link's password never"
+                    + " leaves the nodes");
         }
         return old;
     }
@@ -184,8 +187,9 @@ final class LinkReverseCommand implements Runnable {
                 throw e;
             }
             throw new CommandFailedException(
-                    "the old cluster does not answer at " + old.bootstrap() + "; start it, or give its address with"
-                            + " --old-cluster. If it is gone, make a new standby with 'barnabas link create'",
+                    "the old cluster does not answer at " + old.bootstrap()
+                            + "; start it, or give its address with --old-cluster. If it is gone, create a new"
+                            + " standby with 'barnabas link create'",
                     e);
         }
     }
@@ -194,11 +198,10 @@ final class LinkReverseCommand implements Runnable {
     private static LinkClient identified(ClusterClient old, Admin admin, LinkView link) {
         String found = old.get(admin.describeCluster().clusterId());
         if (!link.sourceClusterId().equals(found)) {
-            throw new CommandFailedException(
-                    "cluster " + found + " answers at " + old.bootstrap() + ", but link '" + link.name()
-                            + "' has mirrored cluster " + link.sourceClusterId()
-                            + "; give its address with --old-cluster. If it is"
-                            + " gone, make a new standby with 'barnabas link create'");
+            throw new CommandFailedException("cluster " + found + " answers at " + old.bootstrap() + ", but link '"
+                    + link.name() + "' has mirrored cluster " + link.sourceClusterId()
+                    + "; give its address with --old-cluster. If it is gone, create a new standby with"
+                    + " 'barnabas link create'");
         }
         LinkClient links = new LinkClient(old, admin);
         try {
@@ -219,7 +222,8 @@ final class LinkReverseCommand implements Runnable {
             return;
         }
         Plan plan = old.ask(LinkRequest.of(Action.REVERSE, name, order), Plan.class);
-        messages.println((plan.hadBegun() ? "The reverse has begun earlier on " : "Closed the topics of ") + oldName);
+        messages.println(
+                (plan.hadBegun() ? "The reversal was started earlier on " : "Closed the topics of ") + oldName);
         if (rehearsed == null) {
             plan.notes().forEach(messages::println);
         }
@@ -238,14 +242,16 @@ final class LinkReverseCommand implements Runnable {
         end.problems().forEach(problem -> spec.commandLine().getErr().println("warning: " + problem));
         messages.println("Reversed link " + name + ": " + oldName + " follows this cluster, and has verified "
                 + Words.count(end.partitions(), "partition"));
-        messages.println("The link is on the old cluster now: run 'barnabas link status " + name + "' there");
+        messages.println("The link is now on the old cluster: run 'barnabas link status " + name + "' there");
         print("applied", plan.notes(), end.lostTopics());
     }
 
     private List<String> rehearse(LinkClient old, Order order, String oldName) {
         Plan plan = old.ask(LinkRequest.of(Action.REVERSE, name, order.rehearsal()), Plan.class);
         if (plan.hadBegun()) {
-            return confirmation.isDryRun() ? List.of("The reverse has begun earlier on " + oldName + ".") : List.of();
+            return confirmation.isDryRun()
+                    ? List.of("The reversal was started earlier on " + oldName + ".")
+                    : List.of();
         }
         rehearsed = plan;
         List<String> lines = new ArrayList<>();
@@ -281,10 +287,10 @@ final class LinkReverseCommand implements Runnable {
             }
             if (waited.compareTo(timeout) > 0) {
                 throw new CommandFailedException("timed out waiting for " + describe(progress)
-                        + ". The old cluster continues by itself; run this command again to wait for it");
+                        + ". The old cluster continues in the background; run this command again to wait for" + " it");
             }
             if (waited.compareTo(reportAt) > 0) {
-                err.println("after " + waited.toSeconds() + " s still waiting for " + describe(progress));
+                err.println("still waiting after " + waited.toSeconds() + " s for " + describe(progress));
                 err.flush();
                 reportAt = waited.plus(FIRST_REPORT).plus(waited.dividedBy(10));
             }

@@ -24,9 +24,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "status",
         description = {
-            "Show how far a link is behind its source, and its problems.",
-            "The exit code is 0 when each link is current or has failed over. It is 1 when one has problems, is paused or"
-                    + " reversing, or is behind by more than link.lag.max.ms."
+            "Show the lag and the problems of links.",
+            "The exit code is 0 when every link is current or has failed over. It is 1 when a link has"
+                    + " problems, is paused or reversing, or lags by more than link.lag.max.ms."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -59,7 +59,7 @@ final class LinkStatusCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (name != null && name.isEmpty()) {
-            throw new CommandFailedException("there is no link ''; leave the name out to see all links");
+            throw new CommandFailedException("there is no link ''; omit the name to see all links");
         }
         List<LinkStatus> links = LinkClient.ask(
                         cluster,
@@ -74,7 +74,7 @@ final class LinkStatusCommand implements Callable<Integer> {
                             ? links.stream().map(ReportJson::fields).toList()
                             : ReportJson.fields(links.getFirst()));
         } else if (links.isEmpty()) {
-            out.println("This cluster has no links; 'barnabas link create' makes it the standby of another one");
+            out.println("This cluster has no links; 'barnabas link create' makes it the standby of another cluster");
         } else {
             links.forEach(link -> print(out, link));
         }

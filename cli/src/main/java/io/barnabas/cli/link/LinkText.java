@@ -25,8 +25,8 @@ final class LinkText {
     /** Says what becomes of mirror topics that no link has any more. */
     static String released(List<String> topics) {
         return "This stops mirroring " + Words.count(topics.size(), "topic") + " (" + Words.some(topics)
-                + "). Their records are kept, and they stay read-only until a link selects them again, or 'barnabas config"
-                + " unset topic:NAME follows' opens them.";
+                + "). Their records are kept, and they stay read-only until a link selects them again, or"
+                + " 'barnabas config unset topic:NAME follows' makes them writable.";
     }
 
     /** Prints the warnings of a change and what the link mirrors, and with JSON output all of the change. */

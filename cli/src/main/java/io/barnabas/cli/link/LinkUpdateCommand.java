@@ -24,8 +24,9 @@ import picocli.CommandLine.Spec;
         name = "update",
         description = {
             "Change the password, the addresses or the topics of a link.",
-            "The nodes check the new definition against the source before they use it. --topic replaces the selection, and"
-                    + " --source-config all client settings; the rest stays as it is."
+            "The nodes check the new definition against the source before they use it. --topic replaces"
+                    + " the topic selection, and --source-config replaces all client settings. Everything else is"
+                    + " unchanged."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -54,7 +55,8 @@ final class LinkUpdateCommand implements Runnable {
     @Option(
             names = "--from",
             paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
-            description = "New addresses of the same source. A link with a password needs --source-config too.")
+            description = "New addresses for the same source cluster. If the link has a password,"
+                    + " --source-config is also required.")
     private @Nullable String from;
 
     @Mixin

@@ -57,7 +57,7 @@ final class SourceConfig {
             inlineKeyStore(settings);
         } catch (IOException | GeneralSecurityException e) {
             throw new CommandFailedException(
-                    "cannot read a trust store or key store that " + file + " names: " + Failures.line(e), e);
+                    "cannot read a trust store or key store specified in " + file + ": " + Failures.line(e), e);
         }
         return settings;
     }

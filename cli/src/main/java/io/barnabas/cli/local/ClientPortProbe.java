@@ -79,7 +79,7 @@ final class ClientPortProbe {
             client.setUseClientMode(true);
             return client;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime has no TLS", e);
+            throw new IllegalStateException("this Java runtime does not support TLS", e);
         }
     }
 }

@@ -56,7 +56,7 @@ public final class CopyTruncatePolicy<E> extends RollingPolicyBase implements Tr
                 emptied.truncate(0);
             }
         } catch (IOException e) {
-            throw new RolloverFailure("cannot copy and empty " + file, e);
+            throw new RolloverFailure("cannot copy and truncate " + file, e);
         }
     }
 

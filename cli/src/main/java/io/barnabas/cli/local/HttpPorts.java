@@ -52,11 +52,10 @@ record HttpPorts(Path home, Properties settings) {
     List<String> warnings() {
         return taken().stream()
                 .flatMap(key -> configured(key).stream()
-                        .map(address -> "another program has port " + address.port() + ", so the "
+                        .map(address -> "another program is using port " + address.port() + ", so the "
                                 + (key.equals(CONSOLE) ? "console" : "schema registry")
-                                + " is not served there; end that"
-                                + " program or change " + key + " in " + home.resolve(LocalNode.SETTINGS)
-                                + ", and start the cluster again"))
+                                + " is not served there; stop that program or change " + key + " in "
+                                + home.resolve(LocalNode.SETTINGS) + ", and start the cluster again"))
                 .toList();
     }
 

@@ -37,15 +37,17 @@ public record JoinTarget(HostPort address, NodeContact contact, String clusterId
             String clusterId = token.map(JoinToken::clusterId)
                     .or(contact::clusterId)
                     .orElseThrow(() -> new CommandFailedException("clients of the cluster at " + address
-                            + " log in without TLS; add the node with 'barnabas quorum format --cluster-id'"));
+                            + " authenticate without TLS; add the node with 'barnabas quorum format"
+                            + " --cluster-id'"));
             return new JoinTarget(address, contact, clusterId, own);
         } catch (IOException e) {
             throw new CommandFailedException(
                     token.isPresent()
-                            ? address + " does not accept the join token: its cluster is not secure, or is another"
-                                    + " one than the token is for (" + Failures.line(e) + ")"
-                            : address + " is not the client port of a cluster without TLS. For a secure cluster, add"
-                                    + " --token or --token-file with what 'barnabas quorum join-token' prints",
+                            ? address + " does not accept the join token: its cluster is not secure, or the"
+                                    + " token is for a different cluster (" + Failures.line(e) + ")"
+                            : address + " is not the client port of a cluster without TLS. For a secure"
+                                    + " cluster, add --token or --token-file with the token from 'barnabas"
+                                    + " quorum join-token'",
                     e);
         }
     }
@@ -58,15 +60,15 @@ public record JoinTarget(HostPort address, NodeContact contact, String clusterId
             throw new CommandFailedException(
                     "no node answers at " + address + " (" + Failures.line(e) + "). "
                             + (address.isLoopback()
-                                    ? "Start the cluster first, or name another of its nodes"
-                                    : "A cluster that was started without --host serves its own machine only, and"
-                                            + " cannot be joined from another. " + remedy(address.host())),
+                                    ? "Start the cluster first, or specify another of its nodes"
+                                    : "A cluster that was started without --host listens only on"
+                                            + " loopback, so other machines cannot join it. " + remedy(address.host())),
                     e);
         }
     }
 
     private static String remedy(String host) {
-        return "Stop it, and start it again with 'barnabas start --host " + host + " --insecure'; its data stay";
+        return "Stop it, and start it again with 'barnabas start --host " + host + " --insecure'; its data is kept";
     }
 
     /** Refuses a site that the cluster's nodes could not reach, or from which they could not be reached. */
@@ -81,7 +83,7 @@ public record JoinTarget(HostPort address, NodeContact contact, String clusterId
         }
         if (!isOnLoopback && site.isLoopback()) {
             throw new CommandFailedException("the nodes of the cluster at " + address
-                    + " could not reach a node on loopback. Name this machine: add --host " + ownAddress
+                    + " could not reach a node on loopback. Specify this machine's address with --host " + ownAddress
                     + (secure ? ", with a join token for that host" : " --insecure"));
         }
     }

@@ -86,7 +86,7 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
             Path directory, int count, int firstPort, boolean secure, Site site, String factor) {
         int from = NodePorts.preferredRaftPort(firstPort, count);
         int raftPort = FreePorts.run(site.host(), from, 2 * count)
-                .orElseThrow(() -> new CommandFailedException("found no free ports for Raft from " + from + " on"));
+                .orElseThrow(() -> new CommandFailedException("found no free ports for Raft at or above " + from));
         String voters = IntStream.rangeClosed(1, count)
                 .mapToObj(id -> id + "@"
                         + site.address(NodePorts.of(id - 1, firstPort, raftPort).metadata()))
@@ -233,8 +233,8 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
      */
     public LocalCluster at(int firstPort) {
         if (isRunning()) {
-            throw new CommandFailedException("the cluster in " + directory + " runs at " + bootstrap()
-                    + "; stop it before you give it another --port");
+            throw new CommandFailedException("the cluster in " + directory + " is running at " + bootstrap()
+                    + "; stop it before you change --port");
         }
         if (!FreePorts.all(nodes.getFirst().host(), firstPort, nodes.size())) {
             throw new CommandFailedException("ports " + firstPort + " to " + (firstPort + nodes.size() - 1)
@@ -320,11 +320,14 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
     public List<NodeProcess> launch() {
         for (LocalNode node : nodes) {
             if (node.process().isEmpty() && !FreePorts.all(node.host(), node.port(), 1)) {
-                throw new CommandFailedException("port " + node.port() + ", which is node " + node.id()
-                        + "'s, is taken by another program; end that, or choose other ports with --port"
+                throw new CommandFailedException("port " + node.port() + " of node " + node.id()
+                        + " is in use by another program; stop that program, or choose other ports with"
+                        + " --port"
                         + (node.address().isLoopback()
                                 ? ""
-                                : ". If " + node.host() + " is no longer this machine, give --host"));
+                                : ". If " + node.host()
+                                        + " is no longer an address of this machine, specify the"
+                                        + " new address with --host"));
             }
         }
         return nodes.stream().map(node -> node.process().orElseGet(node::start)).toList();
@@ -350,7 +353,7 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
 
     private static String stop(LocalNode node) {
         if (node.process().isEmpty()) {
-            return "did not run";
+            return "was not running";
         }
         return node.stop(TIMEOUT) ? "stopped" : "was killed: it did not stop within " + TIMEOUT.toSeconds() + " s";
     }

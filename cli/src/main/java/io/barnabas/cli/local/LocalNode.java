@@ -53,7 +53,7 @@ public record LocalNode(int id, Path home, String host, int port) {
         Properties settings = read(home);
         Matcher listener = LISTENER.matcher(settings.getProperty("listeners", ""));
         if (!listener.matches()) {
-            throw new CommandFailedException(home.resolve(SETTINGS) + " names no port in 'listeners'");
+            throw new CommandFailedException(home.resolve(SETTINGS) + " does not specify a port in 'listeners'");
         }
         HostPort address =
                 new HostPort(Objects.requireNonNullElse(listener.group(1), ""), Integer.parseInt(listener.group(2)));
@@ -120,7 +120,7 @@ public record LocalNode(int id, Path home, String host, int port) {
     /** Refuses a node of another cluster. */
     public void requireOf(String cluster) {
         clusterId().filter(own -> !own.equals(cluster)).ifPresent(own -> {
-            throw new CommandFailedException(home + " is a node of cluster " + own + ", and --join names cluster "
+            throw new CommandFailedException(home + " is a node of cluster " + own + ", but --join refers to cluster "
                     + cluster + "; choose another --dir");
         });
     }

@@ -85,14 +85,13 @@ public record NodeJoin(Path directory, JoinTarget target, Optional<JoinToken> to
         target.requireReachable(site, token.isPresent());
         site.requireUsable(token.isPresent());
         if (token.isPresent() && !token.get().isFor(site.host())) {
-            throw new CommandFailedException(
-                    "the join token is for " + String.join(", ", token.get().hosts())
-                            + ", so clients would refuse the node's certificate at " + site.host()
-                            + "; give one of those as --host, or make a token for " + site.host());
+            throw new CommandFailedException("the join token is for "
+                    + String.join(", ", token.get().hosts()) + ", so clients would reject the node's certificate at "
+                    + site.host() + "; use one of those hosts as --host, or create a token for " + site.host());
         }
         if (port.isPresent() && !FreePorts.all(site.host(), port.getAsInt(), 1)) {
             throw new CommandFailedException(
-                    "port " + port.getAsInt() + " is taken; choose another with --port, or leave that out");
+                    "port " + port.getAsInt() + " is taken; choose another with --port, or omit --port");
         }
     }
 
@@ -106,12 +105,12 @@ public record NodeJoin(Path directory, JoinTarget target, Optional<JoinToken> to
             return JoinOffer.request(target.contact(), target.clusterId(), tls);
         } catch (JoinOffer.RefusedException e) {
             throw new CommandFailedException(
-                    "the cluster at " + target.address() + " takes no node now: " + e.getMessage(), e);
+                    "the cluster at " + target.address() + " cannot accept a new node now: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new CommandFailedException(
-                    "node " + target.contact().nodeId() + " answers clients at " + target.address()
-                            + ", but not this machine at " + target.contact().address()
-                            + ", where it listens for other nodes: " + Failures.line(e),
+                    "node " + target.contact().nodeId() + " accepts clients at " + target.address()
+                            + ", but this machine cannot reach its internal address "
+                            + target.contact().address() + ": " + Failures.line(e),
                     e);
         }
     }
@@ -119,7 +118,7 @@ public record NodeJoin(Path directory, JoinTarget target, Optional<JoinToken> to
     private NodePorts choosePorts(List<HostPort> taken, ReservedPorts reserved) {
         if (port.isPresent() && taken.stream().anyMatch(site.address(port.getAsInt())::overlaps)) {
             throw new CommandFailedException("port " + port.getAsInt()
-                    + " belongs to a node that is down; choose another with --port, or leave that out");
+                    + " belongs to a node that is down; choose another with --port, or omit --port");
         }
         return NodePorts.choose(site, target.address().port(), port, taken, reserved);
     }
@@ -148,7 +147,8 @@ public record NodeJoin(Path directory, JoinTarget target, Optional<JoinToken> to
                 .toList();
         if (!missing.isEmpty()) {
             warning.accept("node " + target.contact().nodeId() + " has settings that are not copied: "
-                    + String.join(", ", missing) + ". Add those that this node needs to its " + LocalNode.SETTINGS);
+                    + String.join(", ", missing) + ". Add the settings that this node needs to its "
+                    + LocalNode.SETTINGS);
         }
     }
 

@@ -56,7 +56,7 @@ public final class NodeWait {
                     left.forEach(NodeWait::requireRunning);
                     return left.isEmpty();
                 },
-                () -> names() + ", which last said: "
+                () -> names() + ", whose last log line is: "
                         + inShort(tail(left.getFirst().log(), 1)));
         if (!serve) {
             throw new CommandFailedException(names() + (left.size() > 1 ? " do" : " does") + " not serve after "

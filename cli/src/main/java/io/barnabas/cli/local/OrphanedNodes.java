@@ -34,11 +34,12 @@ public final class OrphanedNodes {
                 beside.stream().filter(node -> isOrphan(node, address, beside)).toList();
         Optional<LocalNode> running =
                 orphans.stream().filter(node -> node.process().isPresent()).findFirst();
-        String advice = " belongs to a cluster that had a node at " + site.address(firstPort) + ". If the data of that"
-                + " node are lost, see 'When the metadata quorum is lost' in the manual's page on operations";
+        String advice = " belongs to a cluster that had a node at " + site.address(firstPort)
+                + ". If the data of that node is lost, see docs/operate/recover/majority-lost.md";
         if (running.isPresent()) {
-            throw new CommandFailedException("no new cluster is created, because the running node in "
-                    + running.get().home() + advice + ". For a new cluster stop it, or choose another --port");
+            throw new CommandFailedException("no new cluster was created, because the running node in "
+                    + running.get().home() + advice
+                    + ". To create a new cluster, stop that node or choose another --port");
         }
         if (!orphans.isEmpty()) {
             warning.accept("this is a new, empty cluster. The node in "

@@ -42,7 +42,7 @@ final class PortChange {
     private int freeRaftPorts(int from, Set<Integer> taken) {
         int count = 2 * nodes.size();
         int first = FreePorts.run(nodes.getFirst().host(), from, count)
-                .orElseThrow(() -> new CommandFailedException("found no free ports for Raft from " + from + " on"));
+                .orElseThrow(() -> new CommandFailedException("found no free ports for Raft at or above " + from));
         return IntStream.range(first, first + count).anyMatch(taken::contains)
                 ? freeRaftPorts(first + count, taken)
                 : first;

@@ -37,13 +37,13 @@ public final class Relocation {
             return cluster;
         }
         if (cluster.isRunning()) {
-            throw new CommandFailedException("the cluster in " + cluster.directory() + " runs at " + cluster.bootstrap()
-                    + "; stop it before you give it another --host or --rack");
+            throw new CommandFailedException("the cluster in " + cluster.directory() + " is running at "
+                    + cluster.bootstrap() + "; stop it before you change --host or --rack");
         }
         if (movesHost) {
             if (cluster.isSecure()) {
                 throw new CommandFailedException("the certificates in " + cluster.directory() + " are for "
-                        + first.host() + "; for another host see 'Changing the address of a node' in the manual");
+                        + first.host() + "; to use another host, see docs/operate/change-a-node-address.md");
             }
             site.requireUsable(false);
         }

@@ -52,21 +52,22 @@ public record Site(String host, Optional<String> rack, boolean insecure) {
                     + " is not an address that others can connect to; give this machine's name or IP address");
         }
         if (!isLoopback() && !secure && !insecure) {
-            throw new CommandFailedException(
-                    "other machines reach " + host + ", and without TLS and logins each of them"
-                            + " may read and change everything. Use a secure cluster ('barnabas start --secure' creates one), or"
-                            + " add --insecure in a network that you trust");
+            throw new CommandFailedException("other machines can reach " + host
+                    + ", and without TLS and authentication they can read and change everything. Use a"
+                    + " secure cluster ('barnabas start --secure' creates one), or add --insecure on a"
+                    + " network that you trust");
         }
         try {
             InetAddress address = InetAddress.getByName(host);
             if (address.isLoopbackAddress() && !isLoopback()) {
-                throw new CommandFailedException("on this machine " + host + " is the loopback address "
-                        + address.getHostAddress() + " (see /etc/hosts), which other machines cannot reach; give"
-                        + " --host the machine's IP address");
+                throw new CommandFailedException(
+                        "on this machine " + host + " is the loopback address " + address.getHostAddress()
+                                + " (see /etc/hosts), which other machines cannot reach; use the machine's IP"
+                                + " address as --host");
             }
             if (!address.isLoopbackAddress() && NetworkInterface.getByInetAddress(address) == null) {
                 throw new CommandFailedException(
-                        host + " is not an address of this machine; --host names where the node itself listens");
+                        host + " is not an address of this machine; --host is the address on which this node listens");
             }
         } catch (IOException e) {
             throw new CommandFailedException("cannot use the host " + host + ": " + Failures.line(e), e);

@@ -52,19 +52,18 @@ public record StartableNodes(Path directory, List<LocalNode> nodes, List<String>
     }
 
     private static String shutOut(LocalNode node, RecoveryEpoch by) {
-        return "node " + node.id() + " is not started: it was shut out of its cluster by " + by + ". Delete "
+        return "node " + node.id() + " was not started: it was excluded from its cluster by " + by + ". Delete "
                 + node.home() + ", or move it away if you need its records. Add a new node with '"
                 + Program.line("barnabas start --join HOST:PORT") + "'";
     }
 
     private static String erased(LocalNode node, String clusterId) {
         String config = " --config " + Program.quoted(node.settings());
-        return "node " + node.id()
-                + " is not started: its data directory is missing or not formatted. If the data are lost"
-                + " for good, run '" + Program.line("barnabas quorum format" + config + " --cluster-id " + clusterId)
-                + "' and, while the other nodes run, '" + Program.line("barnabas node start" + config)
-                + "'. If a majority of the voters is lost, '" + Program.line("barnabas quorum recover")
-                + "' comes first";
+        return "node " + node.id() + " was not started: its data directory is missing or not formatted. If the data is"
+                + " permanently lost, run '"
+                + Program.line("barnabas quorum format" + config + " --cluster-id " + clusterId)
+                + "' and, while the other nodes are running, '" + Program.line("barnabas node start" + config)
+                + "'. If a majority of the voters is lost, run '" + Program.line("barnabas quorum recover") + "' first";
     }
 
     /**

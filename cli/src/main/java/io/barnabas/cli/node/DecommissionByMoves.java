@@ -83,8 +83,9 @@ final class DecommissionByMoves {
     }
 
     private static String advice(int node) {
-        return ". Node " + node + " still belongs to the cluster and leads nothing. The same command goes on;"
-                + " 'barnabas node drain " + node + " --undo' lets it lead again";
+        return ". Node " + node
+                + " is still part of the cluster, but leads no partitions. Run the same command to continue,"
+                + " or 'barnabas node drain " + node + " --undo' to let the node lead again";
     }
 
     /** Makes every check that can refuse the command, for the dry run and the real one, and returns the moves. */
@@ -162,11 +163,11 @@ final class DecommissionByMoves {
                     .map(QuorumInfo.ReplicaState::replicaId)
                     .filter(other -> !nodes.contains(other))
                     .min(Comparator.naturalOrder())
-                    .map(other -> "Let another node vote in its place with 'barnabas quorum add-voter " + other
-                            + "', and then remove")
-                    .orElse("Add a node that can vote in its place, or continue with fewer voters: remove");
-            throw new CommandFailedException("node " + node + " votes in the metadata quorum. " + successor
-                    + " its vote with 'barnabas quorum remove-voter " + node + "'");
+                    .map(other ->
+                            "Make another node a voter with 'barnabas quorum add-voter " + other + "', and then remove")
+                    .orElse("Add a node that can replace it as a voter, or continue with fewer voters: remove");
+            throw new CommandFailedException("node " + node + " is a voter in the metadata quorum. " + successor
+                    + " this voter with 'barnabas quorum remove-voter " + node + "'");
         }
     }
 
@@ -191,7 +192,7 @@ final class DecommissionByMoves {
         while (!replicas.node(node).isFenced()) {
             if (!said) {
                 said = true;
-                out.println("stop node " + node + " now; waiting until it is gone");
+                out.println("stop node " + node + " now; waiting until it has stopped");
                 out.flush();
             }
             MoveProgress.pause();

@@ -89,7 +89,7 @@ final class Draining {
                         told != null ? told : Errors.forCode(answer.errorCode()).message());
             }
         } catch (IOException e) {
-            throw new CommandFailedException("node " + any.id() + " gave no answer: " + e.getMessage(), e);
+            throw new CommandFailedException("node " + any.id() + " did not respond: " + e.getMessage(), e);
         }
     }
 
@@ -100,7 +100,8 @@ final class Draining {
         } catch (CommandFailedException e) {
             throw new CommandFailedException(
                     e.getMessage() + ". Node " + node
-                            + " hands over by itself what it leads, until 'barnabas node drain " + node + " --undo'",
+                            + " continues to transfer leadership automatically until you run 'barnabas node drain "
+                            + node + " --undo'",
                     e);
         }
     }
@@ -117,7 +118,7 @@ final class Draining {
             }
             if (left != said) {
                 said = left;
-                out.println("node " + node + " leads " + Counts.of(left, "partition") + " still");
+                out.println("node " + node + " still leads " + Counts.of(left, "partition"));
                 out.flush();
             }
             MoveProgress.pause();

@@ -59,9 +59,10 @@ final class Evacuation {
         for (int i = 0; i < replicas.size(); i++) {
             if (leaving.contains(replicas.get(i))) {
                 int to = successor(replicas)
-                        .orElseThrow(() -> new CommandFailedException("partition " + PartitionRef.name(partition)
-                                + " has replicas on nodes " + present + " and no other live node to go to; add a node"
-                                + fewerReplicas(partition, present)));
+                        .orElseThrow(() -> new CommandFailedException(
+                                "partition " + PartitionRef.name(partition) + " has replicas on nodes " + present
+                                        + " and there is no other live node to move it to; add a node"
+                                        + fewerReplicas(partition, present)));
                 loads.merge(to, 1, Integer::sum);
                 replicas.set(i, to);
             }
@@ -86,7 +87,7 @@ final class Evacuation {
                 .collect(Collectors.joining(","));
         return staying.isEmpty()
                 ? ""
-                : ", or give it fewer replicas with 'barnabas partition move " + PartitionRef.name(partition) + " --to "
+                : ", or reduce its replicas with 'barnabas partition move " + PartitionRef.name(partition) + " --to "
                         + staying + "'";
     }
 

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of node commands. */
 @Command(
         name = "node",
-        description = "Run and inspect nodes.",
+        description = "Start, inspect, drain and decommission nodes.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {

@@ -40,8 +40,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "decommission",
         description = {
-            "Move the replicas and the vote of a node to others, and unregister the node when it is stopped.",
-            "The node may be live or lost. The cluster goes on with this when the command is ended; give it again to wait."
+            "Remove a node from the cluster after moving its replicas and its voter role to other nodes.",
+            "The node may be live or lost. It is unregistered once it has stopped. If you interrupt the"
+                    + " command, the cluster continues the decommission; run the command again to wait for it."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas node decommission 3", "  barnabas node decommission 4 5 --dry-run"})
@@ -62,17 +63,23 @@ final class NodeDecommissionCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "N", description = "The node's id.")
     private int first;
 
-    @Parameters(index = "1..*", paramLabel = "MORE", description = "Further nodes that leave with it.")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "MORE",
+            description = "The ids of more nodes to decommission at the same time.")
     private List<Integer> more = new ArrayList<>();
 
     private List<Integer> nodes = List.of();
 
     @Option(
             names = "--keep-running",
-            description = "Return when the nodes have no replicas and no votes. Each is unregistered when it stops.")
+            description = "Return as soon as the nodes have no replicas and are not voters. Each node is"
+                    + " unregistered when it stops.")
     private boolean keepsRunning;
 
-    @Option(names = "--undo", description = "Keep decommissioned nodes in the cluster, or let them join it again.")
+    @Option(
+            names = "--undo",
+            description = "Cancel the decommission, or allow nodes that were already removed to join again.")
     private boolean undo;
 
     /**
@@ -179,7 +186,7 @@ final class NodeDecommissionCommand implements Runnable {
         if (confirmation.isDryRun()) {
             return plan;
         }
-        out.println("The cluster goes on with this if the command is ended");
+        out.println("The decommission continues if you interrupt this command");
         try {
             warnOfTwoVoters(balancer.await(new Progress(spec.commandLine()), this::areEmpty), out);
             nodes.forEach(node -> out.println("node " + node + " has no replicas"));
@@ -189,9 +196,9 @@ final class NodeDecommissionCommand implements Runnable {
             return plan;
         } catch (CommandFailedException e) {
             throw new CommandFailedException(
-                    e.getMessage() + ". The same command waits again; 'barnabas node decommission "
+                    e.getMessage() + ". Run the same command to wait again, or 'barnabas node decommission "
                             + nodes.stream().map(String::valueOf).collect(Collectors.joining(" "))
-                            + " --undo' keeps the node in the cluster",
+                            + " --undo' to keep the node in the cluster",
                     e);
         }
     }
@@ -203,8 +210,9 @@ final class NodeDecommissionCommand implements Runnable {
         for (BalanceReport.Node node : own(balancer.ask(BalanceRequest.of(Action.STATUS)))) {
             if (node.state() != NodeState.DECOMMISSIONED) {
                 losses.add("This moves the " + Counts.of(node.replicas(), "replica")
-                        + (node.voter() ? " and the vote" : "") + " of node " + node.id()
-                        + " to other nodes, deletes the replicas there, and unregisters it when it is stopped.");
+                        + (node.voter() ? " and the voter role" : "") + " of node " + node.id()
+                        + " to other nodes, deletes its local replicas, and unregisters the node when it is"
+                        + " stopped.");
             }
         }
         if (!losses.isEmpty()) {
@@ -228,7 +236,8 @@ final class NodeDecommissionCommand implements Runnable {
             }
             if (node.voter()) {
                 out.println("node " + node.id()
-                        + " gives up its vote in the metadata quorum, to another node if there is one");
+                        + " stops being a voter in the metadata quorum; another node replaces it if one is"
+                        + " available");
             }
         }
         if (plan.planned().count() > 0) {
@@ -247,8 +256,8 @@ final class NodeDecommissionCommand implements Runnable {
                 .toList();
         if (voters.size() == 2) {
             out.println("warning: the metadata quorum now has two voters, " + voters
-                    + ", and stops if either fails. Add a node, or"
-                    + " go on with one voter: 'barnabas quorum remove-voter " + voters.getLast() + "'");
+                    + ", and stops if either fails. Add a node, or continue with one voter: 'barnabas quorum"
+                    + " remove-voter " + voters.getLast() + "'");
         }
     }
 
@@ -264,7 +273,8 @@ final class NodeDecommissionCommand implements Runnable {
                     .filter(obstacle -> obstacle.blocks(Goal.DECOMMISSION))
                     .findFirst()
                     .ifPresent(block -> {
-                        throw new CommandFailedException(block.text() + ". The cluster goes on when it can");
+                        throw new CommandFailedException(
+                                block.text() + ". The decommission continues automatically when this is resolved");
                     });
         }
         return own(report).stream().allMatch(node -> node.replicas() == 0 && !node.voter());
@@ -274,7 +284,8 @@ final class NodeDecommissionCommand implements Runnable {
         for (BalanceReport.Node node : own(report)) {
             if (node.state() != NodeState.DECOMMISSIONED) {
                 throw new CommandFailedException("node " + node.id()
-                        + " is not being decommissioned any more: that was undone, or a new node has its id");
+                        + " is no longer being decommissioned: the decommission was undone, or a new node"
+                        + " has the same id");
             }
         }
     }
@@ -282,7 +293,7 @@ final class NodeDecommissionCommand implements Runnable {
     private void awaitGone(ClusterReplicas replicas, BalancerClient balancer, PrintWriter out) {
         replicas.nodes().stream()
                 .filter(node -> nodes.contains(node.id()) && !node.isFenced())
-                .forEach(node -> out.println("stop node " + node.id() + " now; waiting until it is gone"));
+                .forEach(node -> out.println("stop node " + node.id() + " now; waiting until it has stopped"));
         out.flush();
         balancer.await(new Progress(spec.commandLine()), report -> {
             requireStillWanted(report);

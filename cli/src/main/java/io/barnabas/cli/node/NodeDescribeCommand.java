@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 /** Shows one node: endpoint, disk, settings. */
 @Command(
         name = "describe",
-        description = "Show a node's endpoint, disk use and settings.",
+        description = "Show a node's endpoint, disk usage and settings.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas node describe 1 --all"})
 final class NodeDescribeCommand implements Runnable {
@@ -41,7 +41,7 @@ final class NodeDescribeCommand implements Runnable {
     @Parameters(paramLabel = "ID", description = "The node's id.")
     private int id;
 
-    @Option(names = "--all", description = "Show settings that have their default, too.")
+    @Option(names = "--all", description = "Also show settings that have their default value.")
     private boolean all;
 
     @Override
@@ -54,7 +54,7 @@ final class NodeDescribeCommand implements Runnable {
                     .filter(candidate -> candidate.id() == id)
                     .findFirst()
                     .orElseThrow(() -> new CommandFailedException(
-                            "no node has the id " + id + "; 'barnabas node list' shows those that there are"));
+                            "no node has the id " + id + "; 'barnabas node list' shows the nodes"));
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("id", id);
             fields.put("endpoint", node.host() + ":" + node.port());

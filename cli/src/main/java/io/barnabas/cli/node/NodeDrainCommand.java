@@ -14,9 +14,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "drain",
         description = {
-            "Transfer leadership from a node to other replicas, and keep it there until --undo.",
-            "The node goes on with its replicas; it gets none of new topics while others can take them. It stays"
-                    + " the leader of partitions that have no other live replica."
+            "Move partition leadership off a node, and keep it off until you use --undo.",
+            "The node keeps its replicas. It gets no replicas of new topics as long as other nodes can"
+                    + " take them. It remains the leader of partitions that have no other live replica."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas node drain 2", "  barnabas node drain 2 --undo"})
@@ -31,7 +31,10 @@ final class NodeDrainCommand implements Runnable {
     @Parameters(paramLabel = "N", description = "The node's id.")
     private int node;
 
-    @Option(names = "--undo", description = "Let the node lead again; 'partition elect --all' gives leadership back.")
+    @Option(
+            names = "--undo",
+            description =
+                    "Allow the node to lead partitions again. 'partition elect --all' moves leadership back to it.")
     private boolean undo;
 
     @Option(names = "--no-wait", description = "Do not wait until leadership is transferred.")
@@ -45,12 +48,12 @@ final class NodeDrainCommand implements Runnable {
             Draining draining = new Draining(cluster, admin, node);
             draining.set(!undo);
             if (undo) {
-                out.println("node " + node + " may lead again");
+                out.println("node " + node + " can lead partitions again");
             } else if (noWait) {
-                out.println("node " + node + " hands over what it leads");
+                out.println("node " + node + " is transferring leadership of its partitions");
             } else {
                 draining.await(out);
-                out.println("node " + node + " leads nothing that another node could lead");
+                out.println("node " + node + " is drained: it leads no partition that another node could lead");
             }
         }
     }

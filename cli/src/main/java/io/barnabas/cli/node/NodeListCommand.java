@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 /** Lists the nodes, fenced ones too. */
 @Command(
         name = "list",
-        description = "List the nodes of the cluster, fenced ones too, and how many partitions each leads and holds.",
+        description = "List the nodes of the cluster, including fenced nodes, with their leader and replica counts.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas node list"})
 final class NodeListCommand implements Runnable {

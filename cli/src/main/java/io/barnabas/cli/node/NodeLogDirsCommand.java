@@ -29,8 +29,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "log-dirs",
         description = {
-            "Show the log directories of nodes: condition, space, replicas.",
-            "A replica that moves stands in its new directory, too, as 'moving', with the bytes that are there."
+            "Show the state, disk space and replicas of each log directory.",
+            "A replica that is being moved is also listed in its new directory as 'moving', with the bytes"
+                    + " copied so far."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas node log-dirs", "  barnabas node log-dirs 1 --replicas"})
@@ -48,7 +49,7 @@ final class NodeLogDirsCommand implements Runnable {
     @Parameters(paramLabel = "ID", arity = "0..*", description = "Node ids (default: every live node).")
     private List<Integer> ids = List.of();
 
-    @Option(names = "--replicas", description = "Show each replica.")
+    @Option(names = "--replicas", description = "List the replicas in each directory.")
     private boolean replicas;
 
     @Override
@@ -72,7 +73,7 @@ final class NodeLogDirsCommand implements Runnable {
                     }));
             output.rows(spec.commandLine().getOut(), rows);
             if (ids.isEmpty() && !requireNonNull(byFence.get(true)).isEmpty()) {
-                spec.commandLine().getErr().println("not asked, since they are fenced: nodes " + byFence.get(true));
+                spec.commandLine().getErr().println("skipped fenced nodes " + byFence.get(true));
             }
         }
     }

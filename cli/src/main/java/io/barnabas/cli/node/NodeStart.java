@@ -65,7 +65,7 @@ public record NodeStart(
         if (present.isEmpty()) {
             Formatting.format(node, clusterId, out);
         } else if (clusterId != null && !present.get().equals(clusterId)) {
-            out.println("The cluster id " + clusterId + " is not used: the data are of cluster " + present.get());
+            out.println("The cluster id " + clusterId + " is ignored: the data belongs to cluster " + present.get());
         }
         out.flush();
     }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** Runs a node until it is told to stop. */
 @Command(
         name = "start",
-        description = "Run a node in the foreground; SIGTERM or Ctrl-C stops it.",
+        description = "Run a node in the foreground until it receives SIGTERM or Ctrl-C.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
@@ -30,20 +30,24 @@ public final class NodeStartCommand implements Runnable {
     private static final Pattern USUAL = Pattern.compile(
             "node\0start\0--config\0(?<config>[^-@\0][^\0]*)(?<format>\0--format(\0--cluster-id\0(?<id>[^-@\0][^\0]*))?)?");
 
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The node's node.properties.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            required = true,
+            description = "The node's settings file, node.properties.")
     private Path config;
 
     @Option(
             names = "--format",
-            description =
-                    "Format the data directories first if none of them is, as 'quorum format --if-new' does. For a first"
-                            + " start only: later, an empty directory is a disk that is not mounted.")
+            description = "Format the data directories first if none is formatted, like 'quorum format"
+                    + " --if-new'. Use this option only for the first start: later, an empty directory"
+                    + " usually means that a disk is not mounted.")
     private boolean format;
 
     @Option(
             names = "--cluster-id",
             paramLabel = "ID",
-            description = "With --format: the cluster's id, as for 'quorum format'.")
+            description = "With --format: the cluster id, as for 'quorum format'.")
     private @Nullable String clusterId;
 
     @Spec

@@ -82,8 +82,9 @@ public final class Availability {
                     return offline;
                 }
             } else if (waited.compareTo(SETTLE_TIMEOUT) > 0) {
-                throw new CommandFailedException("the metadata quorum has no leader. Start a majority of its voters; if"
-                        + " their disks are lost, see 'When the metadata quorum is lost' in docs/operations.md");
+                throw new CommandFailedException(
+                        "the metadata quorum has no leader. Start a majority of its voters; if their disks"
+                                + " are lost, see docs/operate/recover/majority-lost.md");
             }
             MoveProgress.pause();
         }
@@ -104,12 +105,11 @@ public final class Availability {
         String remedy = switch (partition.cause()) {
             case NODES_DOWN -> {
                 List<Integer> down = down(partition);
-                yield "Start " + nodes(down) + ". If that is impossible, see 'A partition is offline' in"
-                        + " docs/troubleshooting.md";
+                yield "Start " + nodes(down) + ". If that is impossible, see docs/operate/recover/partition-offline.md";
             }
-            case DISK_FULL -> "Make room; see 'A disk is full' in docs/troubleshooting.md";
-            case REPLICAS_STOPPED, REPLICAS_LOST -> recover + " continues with the records that are left";
-            default -> "'barnabas status' says what to do";
+            case DISK_FULL -> "Free some disk space; see docs/operate/recover/disk-full.md";
+            case REPLICAS_STOPPED, REPLICAS_LOST -> "Run " + recover + " to continue with the records that are left";
+            default -> "Run 'barnabas status' to see what to do";
         };
         return partition.name() + " cannot commit: " + partition.cause().description() + ". " + remedy;
     }

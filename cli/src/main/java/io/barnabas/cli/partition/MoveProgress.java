@@ -58,7 +58,8 @@ public final class MoveProgress {
         } catch (CommandFailedException e) {
             throw new CommandFailedException(
                     e.getMessage() + ". " + (partitions.size() - moving.size()) + " of " + partitions.size()
-                            + " partitions have moved, the others go on by themselves: 'barnabas partition describe "
+                            + " partitions have moved, and the others continue in the background; check them with"
+                            + " 'barnabas partition describe "
                             + moving.iterator().next().topic() + "'",
                     e);
         }
@@ -117,7 +118,7 @@ public final class MoveProgress {
             say(
                     partition,
                     states.isEmpty()
-                            ? "nodes " + move.removingReplicas() + " leave"
+                            ? "removing the replicas on nodes " + move.removingReplicas()
                             : states.stream().map(State::text).collect(Collectors.joining(", ")),
                     states.stream().anyMatch(State::isObstacle));
         });
@@ -125,13 +126,13 @@ public final class MoveProgress {
 
     private static State state(int node, @Nullable ReplicaCondition condition) {
         if (condition == null) {
-            return new State("node " + node + " begins", false);
+            return new State("node " + node + " is starting to copy", false);
         }
         Optional<String> failure = condition.failure().map(reason -> "failed: " + reason);
         String text = failure.or(() -> condition
                         .copy()
                         .filter(copy -> copy.targetOffset() > copy.fromOffset())
-                        .map(copy -> "copies, at offset " + copy.offset() + " of " + copy.targetOffset()))
+                        .map(copy -> "is copying, at offset " + copy.offset() + " of " + copy.targetOffset()))
                 .orElse("joins");
         return new State("node " + node + " " + text, failure.isPresent());
     }

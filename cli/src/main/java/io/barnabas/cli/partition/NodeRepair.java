@@ -79,7 +79,8 @@ final class NodeRepair {
 
     private CommandFailedException noAnswer() {
         return new CommandFailedException("node " + node
-                + " does not answer. Copies that have begun go on; run the same command again for the others");
+                + " does not respond. Repairs that have started will continue; run the same command again"
+                + " for the other replicas");
     }
 
     /** Fails unless the node has a directory for the replicas. */
@@ -89,8 +90,8 @@ final class NodeRepair {
 
     private String directory(TopicPartition partition) {
         return PartitionRepairCommand.directory(partition, directories)
-                .orElseThrow(() -> new CommandFailedException("no log directory of node " + node
-                        + " works; 'barnabas node log-dirs " + node + "' shows them"));
+                .orElseThrow(() -> new CommandFailedException("node " + node
+                        + " has no working log directory; check with 'barnabas node log-dirs " + node + "'"));
     }
 
     /** Has the node read all files of replicas that seem well, and returns those that were found damaged. */
@@ -222,12 +223,12 @@ final class NodeRepair {
                 .copy()
                 .filter(copy -> copy.targetOffset() > copy.offset())
                 .ifPresent(copy -> progress.step(
-                        "node " + node + " copies, at offset " + copy.offset() + " of " + copy.targetOffset()));
+                        "node " + node + " is copying, at offset " + copy.offset() + " of " + copy.targetOffset()));
     }
 
     private String stalled(TopicPartition partition, boolean hasBegun, @Nullable ReplicaCondition condition) {
         return name(partition)
-                + (hasBegun ? " has made no progress for " : " has not begun anew within ")
+                + (hasBegun ? " has made no progress for " : " has not started to rebuild within ")
                 + STALL_TIMEOUT.toSeconds() + " s"
                 + Optional.ofNullable(condition)
                         .flatMap(ReplicaCondition::failure)

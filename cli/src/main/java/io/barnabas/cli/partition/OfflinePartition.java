@@ -47,20 +47,22 @@ record OfflinePartition(PartitionHealth health, SurvivorRule survivors, List<Int
                     + Availability.nodes(nodes()));
         }
         if (chosen.isPresent() && !live.contains(chosen.get())) {
-            return Optional.of("node " + chosen.get() + " is not live, so " + name() + " cannot continue there");
+            return Optional.of(
+                    "node " + chosen.get() + " is not live, so " + name() + " cannot be recovered from its replica");
         }
         if (survivors.best().isEmpty()) {
             int other = live.stream().sorted().findFirst().orElseThrow();
-            return Optional.of("no replica of " + name() + " answers. Start " + Availability.nodes(nodes())
-                    + ". Only if all its records are lost for good, give it an empty replica with"
-                    + " 'barnabas partition move " + name() + " --to " + other + " --no-wait', and then run"
-                    + " 'barnabas partition recover " + name() + "'");
+            return Optional.of("no replica of " + name() + " responds. Start " + Availability.nodes(nodes())
+                    + ". Only if all records of the partition are permanently lost, assign an empty replica"
+                    + " with 'barnabas partition move " + name() + " --to " + other
+                    + " --no-wait', and then run 'barnabas partition recover " + name() + "'");
         }
         List<Integer> undecided = survivors.undecided();
         if (chosen.isEmpty() && !undecided.isEmpty()) {
             return Optional.of("the failed replicas of " + name() + " on " + Availability.nodes(undecided)
-                    + " were not read, so it is not known which holds the most records, and the others would be deleted."
-                    + " Compare their files, which 'barnabas status' names, and choose one with --node");
+                    + " were not read, so it is unknown which has the most records, and recovery would"
+                    + " delete the others. Compare their files ('barnabas status' shows the paths), and"
+                    + " choose a replica with --node");
         }
         return chosen.flatMap(survivors::objection).map(reason -> name() + ": " + reason);
     }
@@ -77,27 +79,26 @@ record OfflinePartition(PartitionHealth health, SurvivorRule survivors, List<Int
             }
             out.println(name() + " on node " + replica.node() + ": "
                     + remains.map(OfflinePartition::describe)
-                            .orElse(replica.state() == ReplicaHealth.State.DOWN ? "not live" : "does not answer"));
+                            .orElse(replica.state() == ReplicaHealth.State.DOWN ? "not live" : "does not respond"));
         }
         ReplicaRemains chosen = Objects.requireNonNull(survivors.replicas().get(node));
         String loss;
         if (isTiered) {
-            loss = "and takes back what was uploaded to the remote storage. Records that are in neither place will be"
-                    + " LOST for good";
+            loss = "and restores the records that were uploaded to the remote storage. Records that are"
+                    + " in neither place will be permanently LOST";
         } else if (chosen.isKnown() && chosen.keptOffsets() == 0) {
-            loss = "which holds no records: all records of the partition will be LOST for good";
+            loss = "which holds no records: all records of the partition will be permanently LOST";
         } else if (chosen.works()) {
-            loss = "and acknowledged records that it lacks will be LOST for good";
+            loss = "and acknowledged records that are missing from that replica will be permanently LOST";
         } else {
-            loss = "and records that cannot be read there will be LOST for good";
+            loss = "and records that cannot be read from that replica will be permanently LOST";
         }
         out.println(name() + " continues with the replica on node " + node + ", " + loss
-                + (unknown.isEmpty() ? "." : "; what " + Availability.nodes(unknown) + " had cannot be known."));
+                + (unknown.isEmpty() ? "." : "; it is unknown which records " + Availability.nodes(unknown) + " had."));
         if (health.topic().equals(SCHEMAS)) {
-            out.println(
-                    "It holds the schema registry. The ids of lost schemas are given to new ones, and old records are"
-                            + " then read with the wrong schema: import the lost schemas with their ids before others are"
-                            + " registered.");
+            out.println("This partition stores the schema registry. The ids of lost schemas will be reused for"
+                    + " new schemas, and old records would then be read with the wrong schema. Import the"
+                    + " lost schemas with their ids before any others are registered.");
         }
     }
 
@@ -146,10 +147,10 @@ record OfflinePartition(PartitionHealth health, SurvivorRule survivors, List<Int
 
     private static String describe(ReplicaRemains replica) {
         String holds = replica.end().offset() == 0
-                ? "holds nothing"
+                ? "has no records"
                 : "ends at offset " + replica.end().offset() + " in epoch "
                         + replica.end().epoch()
-                        + (replica.lostOffsets() > 0 ? ", " + replica.lostOffsets() + " offsets before are lost" : "");
+                        + (replica.lostOffsets() > 0 ? ", " + replica.lostOffsets() + " earlier offsets are lost" : "");
         return replica.failure()
                 .map(reason -> "failed: " + reason + " (" + (replica.isKnown() ? holds : "its log was not read") + ")")
                 .orElse(holds);

@@ -38,10 +38,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "describe",
         description = {
-            "Show leader, offsets, and each replica's size and lag.",
-            "A replica's lag is what it holds but has not yet seen committed, in records.",
-            "Behind 'stable' a transaction is open, so that consumers of committed records do not see it.",
-            "A tiered topic has a second table: what is on the leader's disk, what is uploaded, and why uploads or reads wait."
+            "Show the leader and offsets of partitions, and the size and lag of each replica.",
+            "A replica's lag is the number of records that it has stored but does not yet know to be committed.",
+            "'stable' is the last stable offset. An open transaction starts there, so read_committed"
+                    + " consumers do not read past it.",
+            "For a tiered topic, a second table shows what is on the leader's disk, what has been"
+                    + " uploaded, and why uploads or reads are waiting."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas partition describe orders:0"})
@@ -59,7 +61,7 @@ final class PartitionDescribeCommand implements Runnable {
     @Parameters(
             paramLabel = "TOPIC[:P]",
             converter = PartitionRef.Converter.class,
-            description = "A topic, or one partition of it.")
+            description = "A topic, or a single partition as TOPIC:PARTITION.")
     private PartitionRef wanted;
 
     @Override

@@ -27,8 +27,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "elect",
         description = {
-            "Elect the preferred replicas of partitions as leaders: the first that 'topic describe' shows.",
-            "Fails when one of them is not up to date; the others are elected all the same."
+            "Make the preferred replica of each partition its leader.",
+            "The preferred replica is the first replica that 'topic describe' lists. If a preferred"
+                    + " replica is not in sync, the command fails, but the other partitions are still processed."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas partition elect orders:0", "  barnabas partition elect --all"})
@@ -52,10 +53,10 @@ final class PartitionElectCommand implements Runnable {
         @Parameters(
                 paramLabel = "TOPIC[:P]",
                 converter = PartitionRef.Converter.class,
-                description = "A topic, or one partition of it.")
+                description = "A topic, or a single partition as TOPIC:PARTITION.")
         private PartitionRef wanted;
 
-        @Option(names = "--all", description = "Every partition of the cluster.")
+        @Option(names = "--all", description = "Elect the preferred leader of every partition in the cluster.")
         private boolean all;
     }
 
@@ -76,9 +77,9 @@ final class PartitionElectCommand implements Runnable {
                             .isPresent())
                     .count();
             if (failed > 0) {
-                throw new CommandFailedException(
-                        failed + " of " + outcomes.size()
-                                + " partitions are not led by their preferred replicas; 'partition describe' shows what those lack");
+                throw new CommandFailedException(failed + " of " + outcomes.size()
+                        + " partitions are not led by their preferred replicas; 'partition describe' shows"
+                        + " how far those replicas are behind");
             }
         }
     }

@@ -41,11 +41,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "move",
         description = {
-            "Move a partition to other nodes, or give it more or fewer replicas.",
-            "The partition serves meanwhile: new replicas join before old ones leave. The first node of the list is"
-                    + " preferred as leader. Waits until it is done; ending the command does not end the move.",
-            "With a topic, each of its partitions gets all these nodes, which take turns as preferred leader. If that leaves"
-                    + " fewer replicas, a script has to give --yes."
+            "Move a partition to other nodes, or change its number of replicas.",
+            "The partition stays available, because new replicas are added before old replicas are"
+                    + " removed. The first node in the list is the preferred leader. The command waits until the"
+                    + " move is complete. Interrupting the command does not cancel the move.",
+            "If you specify a topic, each of its partitions is assigned to all listed nodes, and the"
+                    + " preferred leader rotates among them. If this reduces the number of replicas, scripts must"
+                    + " pass --yes."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -79,7 +81,7 @@ final class PartitionMoveCommand implements Runnable {
     @Parameters(
             paramLabel = "TOPIC[:P]",
             converter = PartitionRef.Converter.class,
-            description = "A topic, or one partition of it.")
+            description = "A topic, or a single partition as TOPIC:PARTITION.")
     private PartitionRef wanted;
 
     @ArgGroup(multiplicity = "1")
@@ -88,10 +90,16 @@ final class PartitionMoveCommand implements Runnable {
     /** The options for the new replicas. */
     static final class Destination {
 
-        @Option(names = "--to", paramLabel = "N", split = ",", description = "The nodes that shall have a replica.")
+        @Option(
+                names = "--to",
+                paramLabel = "N",
+                split = ",",
+                description = "The ids of the nodes that should have a replica.")
         private @Nullable List<Integer> nodes;
 
-        @Option(names = "--cancel", description = "Go back to the replicas from before a move that goes on.")
+        @Option(
+                names = "--cancel",
+                description = "Cancel a move that is in progress, and return to the previous replicas.")
         private boolean cancel;
     }
 
@@ -124,7 +132,7 @@ final class PartitionMoveCommand implements Runnable {
             results.requireNoFailures(
                     spec.commandLine(),
                     count -> count + " of " + Counts.of(partitions.size(), "partition")
-                            + " failed; the same command tries them again");
+                            + " failed; run the same command to retry them");
         }
     }
 
@@ -154,7 +162,7 @@ final class PartitionMoveCommand implements Runnable {
             }
         }
         if (replicas.isEmpty()) {
-            throw new CommandFailedException("the replicas of " + wanted + " are not being changed");
+            throw new CommandFailedException("no move of " + wanted + " is in progress");
         }
         targets.ifPresent(target -> requireValid(admin, target, replicas.values()));
         return new Plan(replicas, targets.map(target -> target.losses(factors)).orElse(List.of()));
@@ -190,7 +198,7 @@ final class PartitionMoveCommand implements Runnable {
                 output.messages()
                         .println(PartitionRef.name(partition)
                                 + target.map(nodes -> " would move from nodes " + present + " to " + nodes)
-                                        .orElse(" would go back to its former nodes"));
+                                        .orElse(" would return to its previous nodes"));
             }
         });
         results.set(plan.replicas().keySet(), "planned");
@@ -211,13 +219,13 @@ final class PartitionMoveCommand implements Runnable {
                 batch -> admin.alterPartitionReassignments(
                                 batch.stream().collect(Collectors.toMap(partition -> partition, changes::get)))
                         .values(),
-                targets.isPresent() ? "was not moved" : "does not go back");
+                targets.isPresent() ? "was not moved" : "was not moved back");
         results.set(moving, noWait ? "moving" : "moved");
         if (noWait) {
             moving.forEach(partition -> output.messages()
                     .println(PartitionRef.name(partition)
-                            + targets.map(all -> " moves to nodes " + all.of(partition.partition()))
-                                    .orElse(" goes back to its former nodes")));
+                            + targets.map(all -> " is moving to nodes " + all.of(partition.partition()))
+                                    .orElse(" is returning to its previous nodes")));
         } else {
             new MoveProgress(cluster, admin, new Progress(spec.commandLine()))
                     .await(moving)

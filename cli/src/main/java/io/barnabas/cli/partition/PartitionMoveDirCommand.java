@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "move-dir",
         description = {
-            "Move a node's replica of a partition, or its replicas of a topic, to another of the node's log directories.",
-            "Returns when the move has begun. The partition serves meanwhile. A failed replica is deleted, and copied"
-                    + " from the leader."
+            "Move a node's replicas of a partition or topic to another log directory on the same node.",
+            "The command returns as soon as the move has started, and the partition stays available. A"
+                    + " failed replica is deleted and copied again from the leader."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas partition move-dir orders:0 --node 1 --to /disk2/barnabas"})
@@ -52,7 +52,7 @@ final class PartitionMoveDirCommand implements Runnable {
     @Parameters(
             paramLabel = "TOPIC[:P]",
             converter = PartitionRef.Converter.class,
-            description = "A topic, or one partition of it.")
+            description = "A topic, or a single partition as TOPIC:PARTITION.")
     private PartitionRef wanted;
 
     @Option(names = "--node", paramLabel = "N", required = true, description = "The node's id.")
@@ -62,7 +62,7 @@ final class PartitionMoveDirCommand implements Runnable {
             names = "--to",
             paramLabel = "DIR",
             required = true,
-            description = "One of the node's log directories, as 'node log-dirs' shows it.")
+            description = "The target log directory, as shown by 'node log-dirs'.")
     private String directory;
 
     @Override
@@ -114,8 +114,8 @@ final class PartitionMoveDirCommand implements Runnable {
                 ? "Partition " + wanted
                 : Counts.of(moving.size(), "replica") + " of " + wanted;
         output.messages()
-                .println(subject + (moving.size() == 1 ? " moves to " : " move to ") + directory + " on node " + node
-                        + "; 'barnabas node log-dirs " + node + " --replicas' shows how far it is");
+                .println(subject + (moving.size() == 1 ? " is moving to " : " are moving to ") + directory + " on node "
+                        + node + "; 'barnabas node log-dirs " + node + " --replicas' shows the progress");
     }
 
     /** Makes the checks of the node for all replicas together, and returns those that have to move. */
@@ -146,8 +146,8 @@ final class PartitionMoveDirCommand implements Runnable {
                 .sum();
         long usable = target.usableBytes().orElse(Long.MAX_VALUE);
         if (bytes > usable) {
-            throw new CommandFailedException(wanted + " has " + Sizes.inWords(bytes) + " to move, and " + directory
-                    + " has room for " + Sizes.inWords(usable));
+            throw new CommandFailedException(wanted + " has " + Sizes.inWords(bytes) + " to move, but " + directory
+                    + " has room for only " + Sizes.inWords(usable));
         }
         return moving;
     }

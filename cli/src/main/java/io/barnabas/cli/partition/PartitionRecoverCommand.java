@@ -44,11 +44,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "recover",
         description = {
-            "Bring back partitions that have lost the majority of their replicas for good, each from one replica.",
-            "Chooses the replica that saves the most records; a damaged one continues with what can still be read."
-                    + " Acknowledged records that it lacks are LOST, and the other replicas are deleted. Shows this first,"
-                    + " and asks.",
-            "The exit code is 0 only when all selected partitions can commit in the end."
+            "Recover partitions that have permanently lost a majority of their replicas.",
+            "Each partition continues from the single replica that preserves the most records. A damaged"
+                    + " replica keeps the records that can still be read. Acknowledged records that are missing from"
+                    + " the chosen replica are LOST, and the other replicas are deleted. The command shows the plan"
+                    + " first and asks for confirmation.",
+            "The exit code is 0 only when all selected partitions can commit afterwards."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -91,12 +92,13 @@ final class PartitionRecoverCommand implements Runnable {
         @Parameters(
                 paramLabel = "TOPIC[:P]",
                 converter = PartitionRef.Converter.class,
-                description = "A partition; without :P, all offline partitions of the topic.")
+                description = "A partition, or a topic to recover all its offline partitions.")
         private @Nullable PartitionRef named;
 
         @Option(
                 names = "--all",
-                description = "All offline partitions, except those that wait for a node that is down or a full disk.")
+                description = "Recover all offline partitions, except those that are waiting for a node that is"
+                        + " down or for disk space.")
         private boolean all;
     }
 
@@ -104,13 +106,13 @@ final class PartitionRecoverCommand implements Runnable {
             names = "--lost",
             paramLabel = "N",
             split = ",",
-            description = "With --all: nodes that are down and will not come back. Their replicas are given up.")
+            description = "With --all: nodes that are down and will not return. Their replicas are discarded.")
     private List<Integer> lost = List.of();
 
     @Option(
             names = "--node",
             paramLabel = "N",
-            description = "The node whose replica continues (default: the one that saves the most records).")
+            description = "The node whose replica is kept (default: the replica that preserves the most records).")
     private @Nullable Integer node;
 
     /** The outcomes, with one sentence for each selected partition that stays offline. */
@@ -154,8 +156,7 @@ final class PartitionRecoverCommand implements Runnable {
     private void reportAllOnline(PrintWriter out) {
         PartitionRef named = selection.named;
         if (named != null && named.partition().isPresent()) {
-            throw new CommandFailedException(
-                    named + " has a leader and can commit, so nothing is lost by leaving it as it is");
+            throw new CommandFailedException(named + " has a leader and can commit, so it does not need recovery");
         }
         out.println("There is nothing to recover: every partition" + (named == null ? "" : " of " + named.topic())
                 + " has a leader and can commit");
@@ -167,7 +168,7 @@ final class PartitionRecoverCommand implements Runnable {
         offline.forEach(partition -> reasonToLeave(partition)
                 .ifPresentOrElse(reason -> results.fail(Availability.id(partition), reason), () -> due.add(partition)));
         if (due.stream().flatMap(partition -> partition.replicas().stream()).anyMatch(one -> one.failure() != null)) {
-            out.println("The nodes read their failed replicas, which takes as long as their disks need");
+            out.println("The nodes are reading their failed replicas; this can take a long time for large replicas");
             out.flush();
         }
         List<OfflinePartition> plan = new ArrayList<>();
@@ -189,9 +190,9 @@ final class PartitionRecoverCommand implements Runnable {
         if (selection.all && !lost.containsAll(down)) {
             Set<Integer> all = new TreeSet<>(lost);
             all.addAll(down);
-            return Optional.of(partition.name() + " waits for " + Availability.nodes(down) + ", which may have records"
-                    + " that no other node has. Start what is down. Only if that is impossible, run"
-                    + " 'barnabas partition recover --all --lost "
+            return Optional.of(partition.name() + " is waiting for " + Availability.nodes(down)
+                    + ", which may have records that no other node has. Start the nodes that are down. Only"
+                    + " if that is impossible, run 'barnabas partition recover --all --lost "
                     + all.stream().map(String::valueOf).collect(Collectors.joining(",")) + "'");
         }
         return Optional.empty();
@@ -215,17 +216,16 @@ final class PartitionRecoverCommand implements Runnable {
                 repairs && tiered.contains(partition.id().topic())));
         if (!tiered.isEmpty() && !repairs) {
             out.println("Below feature level " + NodeRelease.REPAIR_LEVEL
-                    + " a tiered partition does not take its records back from"
-                    + " the remote storage. If all nodes run this release, run 'barnabas upgrade finish' first.");
+                    + ", a tiered partition does not restore its records from the remote storage. If all"
+                    + " nodes run this release, run 'barnabas upgrade finish' first.");
         }
         if (plan.stream().anyMatch(OfflinePartition::hasFailures)) {
-            out.println(
-                    "If a replica failed for a reason that can be removed, such as a disk that is not mounted, remove"
-                            + " it and restart the node instead: that loses no records.");
+            out.println("If a replica failed for a reason that you can fix, such as an unmounted disk, fix it"
+                    + " and restart the node instead. That loses no records.");
         }
-        out.println(
-                "Where the end of a log is lost, its offsets are given to new records. A consumer group that had read"
-                        + " further would skip those: check its position with 'barnabas group lag GROUP'.");
+        out.println("If the end of a log is lost, its offsets are reused for new records. A consumer group"
+                + " that had already read further would skip those records; check its position with"
+                + " 'barnabas group lag GROUP'.");
         out.flush();
         plan.forEach(partition -> results.put(partition.id(), NODE, survivor(partition)));
         if (confirmation.isDryRun()) {
@@ -302,7 +302,7 @@ final class PartitionRecoverCommand implements Runnable {
             verify(availability, elected, out);
         } finally {
             if (!commands.isEmpty()) {
-                out.println("To give the recovered partitions their replicas back, run:");
+                out.println("To restore the replicas of the recovered partitions, run:");
                 commands.forEach(command -> out.println("  " + command));
             }
             out.flush();
@@ -320,15 +320,16 @@ final class PartitionRecoverCommand implements Runnable {
             if (still == null) {
                 results.set(List.of(partition.id()), "recovered");
                 out.println(partition.name() + " is led by node " + survivor(partition)
-                        + ", its only replica now, and can commit");
+                        + ", which now has its only replica, and can commit");
             } else {
                 results.fail(
                         partition.id(),
-                        "node " + survivor(partition) + " has the only replica of " + partition.name()
-                                + " now, but after " + START_TIMEOUT.toSeconds() + " s it cannot commit: "
+                        "node " + survivor(partition) + " now has the only replica of " + partition.name()
+                                + ", but after " + START_TIMEOUT.toSeconds() + " s the partition still cannot commit: "
                                 + still.cause().description()
-                                + ". A large log that is damaged or tiered takes longer, and needs no second recovery:"
-                                + " 'barnabas partition describe " + partition.name() + "' shows what it waits for");
+                                + ". A large log that is damaged or tiered takes longer; do not recover it a second"
+                                + " time. 'barnabas partition describe " + partition.name()
+                                + "' shows what it is waiting for");
             }
         }
     }

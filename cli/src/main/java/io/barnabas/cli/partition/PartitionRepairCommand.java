@@ -35,11 +35,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "repair",
         description = {
-            "Make a node's replica of a partition anew from the other replicas, after damage to its files.",
-            "A replica that seems well is read first, which takes as long as its disk needs. When its files are damaged"
-                    + " they are deleted. Refused when they are undamaged, and while the partition has no leader to copy"
-                    + " from. Waits until the new replica is in sync; ending the command does not end the copy.",
-            "With a topic, all its replicas on the node are read, and the damaged ones are repaired. A dry run reads none."
+            "Rebuild a node's damaged replica of a partition from the other replicas.",
+            "A replica that appears healthy is first read in full, which can take a long time. Its files"
+                    + " are deleted only if they are damaged. The repair is rejected if the files are undamaged or"
+                    + " the partition has no leader to copy from. The command waits until the new replica is in"
+                    + " sync. Interrupting the command does not stop the repair.",
+            "If you specify a topic, all its replicas on the node are read, and the damaged replicas are"
+                    + " repaired. A dry run does not read any replica."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -67,19 +69,18 @@ final class PartitionRepairCommand implements Runnable {
             paramLabel = "TOPIC[:P]",
             arity = "0..1",
             converter = PartitionRef.Converter.class,
-            description = "A topic, or one partition of it.")
+            description = "A topic, or a single partition as TOPIC:PARTITION.")
     private @Nullable PartitionRef wanted;
 
     @Option(
             names = "--all",
-            description =
-                    "Instead of a topic: all replicas that have stopped on the node, except those on a full disk.")
+            description = "Repair all replicas that have stopped on the node, except those on a full disk.")
     private boolean all;
 
     @Option(names = "--node", paramLabel = "N", required = true, description = "The node's id.")
     private int node;
 
-    @Option(names = "--no-wait", description = "Return when the copy has begun.")
+    @Option(names = "--no-wait", description = "Return as soon as the rebuild has started.")
     private boolean noWait;
 
     @Override
@@ -99,7 +100,7 @@ final class PartitionRepairCommand implements Runnable {
             if (selected.isEmpty()) {
                 progress.out()
                         .println("There is nothing to repair: no replica has stopped on node " + node
-                                + ". Replicas on a full disk need room, not a repair");
+                                + ". Replicas on a full disk need free space, not a repair");
             } else {
                 repair(selected, replicas, repair, results, progress.out());
             }
@@ -108,7 +109,7 @@ final class PartitionRepairCommand implements Runnable {
         results.requireNoFailures(
                 spec.commandLine(),
                 count -> Counts.of(count, "replica") + " on node " + node
-                        + " could not be repaired; 'barnabas status' says what to do");
+                        + " could not be repaired; run 'barnabas status' to see what to do");
     }
 
     private Optional<TopicPartition> single() {
@@ -138,15 +139,15 @@ final class PartitionRepairCommand implements Runnable {
         Optional<TopicPartition> single = single();
         if (single.isPresent() && failed.isEmpty()) {
             requireOnline(availability.offline(single.get()::equals));
-            throw new CommandFailedException(
-                    repair.name(single.get()) + " is well, all its records were read; there is nothing to repair");
+            throw new CommandFailedException(repair.name(single.get())
+                    + " is healthy: all its records were read, and there is nothing to repair");
         }
         int repaired = repair.awaitCopies(repair.begin(failed), noWait).size();
         if (single.isPresent()) {
             out.println("Partition " + wanted + " on node " + node
                     + (noWait
-                            ? " begins anew; 'barnabas partition describe " + wanted + "' shows how far its copy is"
-                            : " was copied anew and is in sync"));
+                            ? " is being rebuilt; 'barnabas partition describe " + wanted + "' shows the progress"
+                            : " was rebuilt and is in sync"));
             out.flush();
             requireOnline(
                     availability.awaitOnline(single.get()::equals, noWait ? Duration.ZERO : NodeRepair.STALL_TIMEOUT));
@@ -154,7 +155,7 @@ final class PartitionRepairCommand implements Runnable {
             out.println("There is nothing to repair: node " + node + " has read its "
                     + Counts.of(unread.size(), "replica") + " of " + wanted + ", and found no damage");
         } else {
-            out.println("Node " + node + (noWait ? " has begun to copy " : " has copied ")
+            out.println("Node " + node + (noWait ? " has started to copy " : " has copied ")
                     + Counts.of(repaired, "replica") + " from the other nodes");
         }
     }
@@ -165,7 +166,7 @@ final class PartitionRepairCommand implements Runnable {
         List<String> losses = new ArrayList<>(replicas.deletionOf(failed));
         if (!unread.isEmpty()) {
             losses.add("This reads all files of " + PartitionRef.names(unread) + " on node " + node
-                    + ". A replica that is found damaged is deleted, and copied from the leader.");
+                    + ". A replica that is damaged is deleted and copied again from the leader.");
         }
         return losses;
     }

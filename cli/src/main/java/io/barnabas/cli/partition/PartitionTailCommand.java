@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 /** Prints records as they are written. */
 @Command(
         name = "tail",
-        description = "Print the records of a topic or partition, and those that follow. Leader changes do not end it.",
+        description = "Print the records of topics or partitions as they arrive, continuing across leader changes.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
@@ -60,31 +60,34 @@ public final class PartitionTailCommand implements Runnable {
             paramLabel = "TOPIC[:P]",
             converter = PartitionRef.Converter.class,
             arity = "1..*",
-            description = "Topics, or partitions of them; ^EXPRESSION stands for all topics that match.")
+            description = "Topics or partitions. ^EXPRESSION selects all topics that match a regular expression.")
     private List<PartitionRef> wanted;
 
     @Option(
             names = "--from",
             defaultValue = "end",
             converter = From.Converter.class,
-            description = "Where to begin: " + From.FORMS + " (default: ${DEFAULT-VALUE}).")
+            description = "Where to start: " + From.FORMS + " (default: ${DEFAULT-VALUE}).")
     private From from;
 
-    @Option(names = "--last", paramLabel = "N", description = "Begin with the newest N records, instead of --from.")
+    @Option(
+            names = "--last",
+            paramLabel = "N",
+            description = "Start with the newest N records. Cannot be combined with --from.")
     private @Nullable Long last;
 
     @Mixin
     private RecordFilter filter;
 
-    @Option(
-            names = "--committed",
-            description = "Leave out what belongs to transactions that are open or were aborted.")
+    @Option(names = "--committed", description = "Skip the records of open and aborted transactions (read_committed).")
     private boolean committed;
 
-    @Option(names = "--max", paramLabel = "N", description = "End after N records.")
+    @Option(names = "--max", paramLabel = "N", description = "Exit after N records.")
     private long max = Long.MAX_VALUE;
 
-    @Option(names = "--no-follow", description = "End where the log ends now.")
+    @Option(
+            names = "--no-follow",
+            description = "Exit at the current end of the log instead of waiting for new records.")
     private boolean noFollow;
 
     private long printed;
@@ -92,7 +95,7 @@ public final class PartitionTailCommand implements Runnable {
     @Override
     public void run() {
         if (last != null && spec.commandLine().getParseResult().hasMatchedOption("--from")) {
-            throw new ParameterException(spec.commandLine(), "--last and --from both say where to begin; give one");
+            throw new ParameterException(spec.commandLine(), "--last and --from cannot be combined");
         }
         PrintWriter out = spec.commandLine().getOut();
         Map<String, Object> isolation =
@@ -109,7 +112,9 @@ public final class PartitionTailCommand implements Runnable {
                 tail.last(Math.min(last, max), selected).forEach(record -> print(out, record, decoder));
             }
             Silence silence = new Silence(
-                    spec, "waiting for new records; --from beginning shows those that are there, Ctrl-C ends");
+                    spec,
+                    "waiting for new records; use --from beginning to see existing records, or"
+                            + " press Ctrl-C to exit");
             if (!noFollow || last == null && max == Long.MAX_VALUE) {
                 tail.run(
                         !noFollow,

@@ -42,10 +42,11 @@ import picocli.CommandLine.Spec;
         name = "trim",
         description = {
             "Delete the oldest records of a partition, or of all partitions of a topic.",
-            "They are gone for good: for consumers at once, on the disks with the next segment that holds nothing"
-                    + " else.",
-            "A tiered topic is trimmed only while its remote storage works, which keeps the records for 'barnabas restore'"
-                    + " for storage.backup.retention.ms."
+            "The records are deleted permanently. Consumers stop seeing them immediately. Disk space is"
+                    + " freed when a segment contains only deleted records.",
+            "A tiered topic can be trimmed only while its remote storage is available. The remote storage"
+                    + " keeps the records for storage.backup.retention.ms, so that 'barnabas restore' can restore"
+                    + " them."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -72,7 +73,7 @@ final class PartitionTrimCommand implements Runnable {
     @Parameters(
             paramLabel = "TOPIC[:P]",
             converter = PartitionRef.Converter.class,
-            description = "A topic, or one partition of it.")
+            description = "A topic, or a single partition as TOPIC:PARTITION.")
     private PartitionRef wanted;
 
     @Option(
@@ -144,14 +145,14 @@ final class PartitionTrimCommand implements Runnable {
         }
         List<String> losses = new ArrayList<>();
         // Compaction and transaction markers leave offsets without a record.
-        losses.add("This deletes up to "
+        losses.add("This permanently deletes up to "
                 + Counts.of(deleted.values().stream().mapToLong(Long::longValue).sum(), "record") + " of "
-                + PartitionRef.names(deleted.keySet()) + " for good.");
+                + PartitionRef.names(deleted.keySet()) + ".");
         if (starts.size() > 1
                 && before instanceof From.Offset(long offset)
                 && Set.copyOf(kept.values()).contains(offset)) {
-            losses.add("Offset " + offset + " applies to each of the " + starts.size() + " partitions; " + wanted
-                    + ":P names one.");
+            losses.add("Offset " + offset + " applies to each of the " + starts.size() + " partitions; use " + wanted
+                    + ":P to select a single partition.");
         }
         return losses;
     }
@@ -176,7 +177,8 @@ final class PartitionTrimCommand implements Runnable {
     /** The leader of an idle partition has not noticed that the store is away. */
     private static Optional<String> obstacle(RemoteCondition remote) {
         return remote.storeFailure()
-                .or(() -> Optional.of("a trim has to write the manifest, so check the bucket or mount"));
+                .or(() -> Optional.of(
+                        "a trim must write the manifest to the remote storage, so check the bucket or mount"));
     }
 
     private void print(
@@ -226,9 +228,10 @@ final class PartitionTrimCommand implements Runnable {
                 .filter(end -> end.getValue() < offset)
                 .min(Comparator.comparing(end -> end.getKey().partition()))
                 .ifPresent(end -> {
-                    throw new CommandFailedException(PartitionRef.name(end.getKey()) + " ends at offset "
-                            + end.getValue() + ", before " + offset
-                            + "; nothing was deleted. '--before end' deletes all records, and a date has dashes");
+                    throw new CommandFailedException(
+                            PartitionRef.name(end.getKey()) + " ends at offset " + end.getValue() + ", before " + offset
+                                    + "; nothing was deleted. Use '--before end' to delete all records. Write a date"
+                                    + " with dashes, as in 2026-11-21");
                 });
         return ends.keySet().stream().collect(Collectors.toMap(partition -> partition, partition -> offset));
     }

@@ -110,8 +110,8 @@ final class Recovery {
                     DescribeLogDirsResponseData.class));
         } catch (IOException e) {
             throw new CommandFailedException(
-                    "node " + node.id() + " did not report what its replicas hold (" + Failures.line(e)
-                            + "), and they may hold the most. Nothing was changed; try again",
+                    "node " + node.id() + " did not report the state of its replicas (" + Failures.line(e)
+                            + "), and they may have the most records. Nothing was changed; try again",
                     e);
         }
     }

@@ -29,8 +29,8 @@ public final class Formatting {
 
     /** Returns the message for a text that is not a valid cluster id. */
     public static String invalidClusterId(String text) {
-        return "'" + text + "' is no cluster id: allowed is " + ClusterId.ALLOWED
-                + ". Leave --cluster-id out on the first node to get one";
+        return "'" + text + "' is not a valid cluster id; expected " + ClusterId.ALLOWED
+                + ". To generate an id, omit --cluster-id on the first node";
     }
 
     /**
@@ -56,9 +56,9 @@ public final class Formatting {
         }
         if (!node.isVoter()) {
             throw new CommandFailedException(
-                    "quorum.voters names another node than this, whose cluster is there already: join it with"
-                            + " 'barnabas quorum format --join HOST:PORT', where its clients connect, or give its id with"
-                            + " --cluster-id");
+                    "quorum.voters lists a different node, so the cluster already exists. Join it with"
+                            + " 'barnabas quorum format --join HOST:PORT', using a client address, or specify its id"
+                            + " with --cluster-id");
         }
         return ClusterId.random();
     }

@@ -14,8 +14,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "add-voter",
         description = {
-            "Let a node that runs vote in the metadata quorum, which it only follows so far.",
-            "An odd number of voters is best: of 3 one may be lost, of 4 still only one, of 5 two."
+            "Make a running node a voter in the metadata quorum.",
+            "Use an odd number of voters. A quorum of 3 or 4 voters tolerates one failure, and a quorum of"
+                    + " 5 tolerates two."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quorum add-voter 4"})
@@ -35,7 +36,7 @@ final class QuorumAddVoterCommand implements Runnable {
         try (Admin admin = cluster.admin()) {
             // The cluster knows the address of the node's Raft server from its registration.
             cluster.get(admin.addRaftVoter(node, Uuid.ZERO_UUID, Set.of()).all());
-            spec.commandLine().getOut().println("Node " + node + " votes in the metadata quorum");
+            spec.commandLine().getOut().println("Node " + node + " is now a voter in the metadata quorum");
         }
     }
 }

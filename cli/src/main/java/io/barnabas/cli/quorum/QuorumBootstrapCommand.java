@@ -32,8 +32,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bootstrap",
         description = {
-            "Format and start a cluster of background nodes on this machine's loopback and wait until it serves.",
-            "In a directory that holds a stopped cluster, start that cluster again."
+            "Create a local cluster, start its nodes in the background, and wait until they are ready.",
+            "The nodes listen on the loopback address. If the directory contains a stopped cluster, that"
+                    + " cluster is started again."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -53,24 +54,26 @@ final class QuorumBootstrapCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Option(names = "--local", paramLabel = "N", required = true, description = "Number of nodes, 1 to 9.")
+    @Option(names = "--local", paramLabel = "N", required = true, description = "The number of nodes, 1 to 9.")
     private int count;
 
-    @Option(names = "--dir", paramLabel = "DIR", required = true, description = "Where the nodes keep everything.")
+    @Option(
+            names = "--dir",
+            paramLabel = "DIR",
+            required = true,
+            description = "The directory for the data, settings and logs of the nodes.")
     private Path directory;
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description =
-                    "Client port of the first node, the others follow (default: 9092, or what the data in DIR had)."
-                            + " The console has the port 2 below. Between each other the nodes take two ports each, from 10,000"
-                            + " above or below PORT on; all are shown when the cluster serves.")
+            description = "The client port of the first node; the other nodes use the following ports (default:"
+                    + " 9092, or the port that the cluster in DIR used before). The console uses PORT minus"
+                    + " 2. Each node also uses two internal ports, starting 10,000 above or below PORT. All"
+                    + " ports are printed when the cluster is ready.")
     private @Nullable Integer port;
 
-    @Option(
-            names = "--secure",
-            description = "Encrypt, let clients log in, and allow them only what they may; user admin is made.")
+    @Option(names = "--secure", description = "Enable TLS, authentication and ACLs, and create the user admin.")
     private boolean secure;
 
     @Option(
@@ -78,18 +81,19 @@ final class QuorumBootstrapCommand implements Runnable {
             paramLabel = "TIME",
             converter = Durations.Converter.class,
             defaultValue = "10m",
-            description =
-                    "How long to wait until all serve (default: ${DEFAULT-VALUE}). Nodes that do not are left running.")
+            description = "How long to wait until all nodes are ready (default: ${DEFAULT-VALUE}). After a"
+                    + " timeout, the nodes are left running.")
     private Duration timeout;
 
     @Override
     public void run() {
         if (count < 1 || count > MAX_NODES) {
             throw new ParameterException(
-                    spec.commandLine(), "--local takes 1 to " + MAX_NODES + " nodes, not " + count);
+                    spec.commandLine(), "--local must be between 1 and " + MAX_NODES + ", not " + count);
         }
         if (port != null && (port < 1 || port + count > 55_000)) {
-            throw new ParameterException(spec.commandLine(), "--port takes 1 to " + (55_000 - count) + ", not " + port);
+            throw new ParameterException(
+                    spec.commandLine(), "--port must be between 1 and " + (55_000 - count) + ", not " + port);
         }
         long start = System.nanoTime();
         Optional<LocalCluster> present = LocalCluster.find(directory);
@@ -113,8 +117,8 @@ final class QuorumBootstrapCommand implements Runnable {
         if (cluster.isSecure()) {
             out.println("user admin:        " + cluster.clientSettings()
                     + (KnownClusters.find(cluster.bootstrap()).isPresent()
-                            ? ", which commands here find by themselves"
-                            : "; name it with --client-config"));
+                            ? ", which commands on this machine use automatically"
+                            : "; pass this file with --client-config"));
         }
         out.println("ports:             " + cluster.ports());
         cluster.portWarnings().forEach(warning -> out.println("warning: " + warning));
@@ -147,24 +151,25 @@ final class QuorumBootstrapCommand implements Runnable {
     }
 
     private String leftRunning() {
-        return "\nNodes that run are left running: the same command waits for them again, '" + stopLine()
-                + "' ends them";
+        return "\nThe nodes that started are left running. Run the same command to wait for them again, or '"
+                + stopLine() + "' to stop them";
     }
 
     private LocalCluster reopen(LocalCluster cluster) {
         if (cluster.nodes().stream()
                 .allMatch(node -> node.process().filter(NodeProcess::serves).isPresent())) {
-            throw new CommandFailedException("the cluster in " + directory + " runs already at " + cluster.bootstrap());
+            throw new CommandFailedException(
+                    "the cluster in " + directory + " is already running at " + cluster.bootstrap());
         }
         if (cluster.nodes().size() != count) {
             throw new CommandFailedException(
-                    directory + " holds a cluster of " + cluster.nodes().size() + " nodes; use --local "
+                    directory + " contains a cluster of " + cluster.nodes().size() + " nodes; use --local "
                             + cluster.nodes().size() + " or another --dir");
         }
         if (secure && !cluster.isSecure()) {
-            throw new CommandFailedException("the cluster in " + directory
-                    + " is not secure. With its data it becomes so by 'barnabas quorum format --secure', as the manual's page on"
-                    + " security says; or choose another --dir");
+            throw new CommandFailedException(
+                    "the cluster in " + directory + " is not secure. To secure it and keep its data, see"
+                            + " docs/operate/secure-an-existing-cluster.md. Otherwise choose another --dir");
         }
         return port == null || port == cluster.nodes().getFirst().port() ? cluster : cluster.at(port);
     }

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of quorum commands. */
 @Command(
         name = "quorum",
-        description = "Start, stop and inspect a cluster, and choose the voters of its metadata quorum.",
+        description = "Format, start, stop and recover a cluster, and manage the voters of its metadata quorum.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {

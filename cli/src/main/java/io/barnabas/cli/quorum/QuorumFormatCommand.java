@@ -35,11 +35,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "format",
         description = {
-            "Prepare a node's data directories: write the cluster id and the node id into each.",
-            "Run it on every machine before the first start. As root, it gives what it makes to the user who has the settings.",
-            "With --secure the node uses TLS, and authenticates and authorizes clients. The first user is admin; the"
-                    + " password is shown once. An authority in tls/ca.pem and tls/ca.key beside the settings is used in"
-                    + " place of a new one. The node's certificate is for the hosts of its listeners and of http.allowed.hosts."
+            "Format a node's data directories by writing the cluster id and the node id to each of them.",
+            "Run this command on every machine before the first start. When run as root, it gives the new"
+                    + " files to the owner of the settings file.",
+            "With --secure, the node uses TLS, and authenticates and authorizes clients. The first user is"
+                    + " admin, whose password is shown once. If tls/ca.pem and tls/ca.key exist next to the settings"
+                    + " file, that certificate authority is used instead of a new one. The node's certificate covers"
+                    + " the hosts of its listeners and of http.allowed.hosts."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -59,16 +61,21 @@ final class QuorumFormatCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The node's node.properties.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            required = true,
+            description = "The node's settings file, node.properties.")
     private Path config;
 
     @Option(
             names = "--cluster-id",
             paramLabel = "ID",
             description = {
-                "The cluster's id, the same on every node (default: that of the node's directories. When they are new and"
-                        + " quorum.voters names several nodes, all that have the same list make the same id of it; a single"
-                        + " one draws its own)."
+                "The cluster id, which must be the same on every node (default: the id in the node's"
+                        + " directories). For new directories, the id is derived from quorum.voters if it lists"
+                        + " several nodes, so nodes with the same list get the same id. With a single voter, the id"
+                        + " is random."
             })
     private @Nullable String clusterId;
 
@@ -78,14 +85,15 @@ final class QuorumFormatCommand implements Runnable {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "With --secure: take the password of admin from a file (default: a new one, shown once).")
+            description = "With --secure: read the password of admin from this file (default: a generated"
+                    + " password, shown once).")
     private @Nullable Path passwordFile;
 
     @Option(
             names = "--metrics-password-file",
             paramLabel = "FILE",
-            description =
-                    "With --secure: add the user metrics with the password in a file. It may describe the cluster, as Prometheus has to.")
+            description = "With --secure: create the user metrics with the password in this file. That user may"
+                    + " describe the cluster, which Prometheus requires.")
     private @Nullable Path metricsPasswordFile;
 
     @Option(
@@ -93,25 +101,27 @@ final class QuorumFormatCommand implements Runnable {
             paramLabel = "TOKEN|HOST:PORT",
             interactive = true,
             arity = "0..1",
-            prompt = "What 'barnabas quorum join-token' printed: ",
-            description =
-                    "Make this another node of a cluster: of a secure one with what 'barnabas quorum join-token' printed there"
-                            + " (without TOKEN it is asked for, so that no list of processes shows it), of an open"
-                            + " one with the address of a node that runs.")
+            prompt = "Join token (from 'barnabas quorum join-token'): ",
+            description = "Format this node for an existing cluster. For a secure cluster, give the token from"
+                    + " 'barnabas quorum join-token', or omit the value to be prompted for it, which keeps"
+                    + " it out of the process list. For a cluster without TLS, give the address of a running"
+                    + " node.")
     private @Nullable String token;
 
     @Option(
             names = "--if-new",
-            description =
-                    "Do nothing when one of the directories was prepared before: an empty one is a disk that is not"
-                            + " mounted then, or a new one that the node takes by itself. For start scripts.")
+            description = "Do nothing if any of the directories is already formatted. An empty directory is then"
+                    + " either an unmounted disk or a new disk that the node adds automatically. Use this"
+                    + " option in start scripts.")
     private boolean ifNew;
 
     @Override
     public void run() {
         if (token != null && (secure || clusterId != null)) {
             throw new ParameterException(
-                    spec.commandLine(), "--join brings the cluster's id and its security: leave out the other options");
+                    spec.commandLine(),
+                    "--join takes the cluster id and the security settings from the cluster; omit"
+                            + " the other options");
         }
         if (!secure && (passwordFile != null || metricsPasswordFile != null)) {
             throw new ParameterException(
@@ -161,8 +171,8 @@ final class QuorumFormatCommand implements Runnable {
             return cluster.get(admin.describeCluster().clusterId(), TIMEOUT);
         } catch (CommandFailedException e) {
             throw new CommandFailedException(
-                    "no open cluster answers at " + address
-                            + "; a secure one is joined with what 'barnabas quorum join-token' prints",
+                    "no cluster without TLS answers at " + address
+                            + "; to join a secure cluster, use the token from 'barnabas quorum join-token'",
                     e);
         }
     }
@@ -184,8 +194,8 @@ final class QuorumFormatCommand implements Runnable {
             if (given.isPresent() || ofMetrics.isPresent()) {
                 spec.commandLine()
                         .getErr()
-                        .println(
-                                "The node is secure already, so no password is set; 'barnabas user passwd' changes one");
+                        .println("The node is already secure, so no password was set. To change a password,"
+                                + " use 'barnabas user passwd'");
             }
             return Optional.empty();
         }
@@ -218,10 +228,12 @@ final class QuorumFormatCommand implements Runnable {
     }
 
     private void tellOfAdmin(String password, PrintWriter out) {
-        out.println("The cluster is secure: clients log in and speak TLS, nodes know each other by certificates");
+        out.println("The cluster is secure: clients use TLS and must authenticate, and nodes authenticate each"
+                + " other with certificates");
         out.println("user admin, password "
                 + (passwordFile == null ? password + " (shown once; " : "as in " + passwordFile + " (")
-                + "commands on this machine find it in " + clientSettings() + ")");
-        out.println("Another machine joins with what 'barnabas quorum join-token --config " + config + " HOST' prints");
+                + "to use it, pass --client-config " + clientSettings() + ")");
+        out.println("To add another machine, create a token with 'barnabas quorum join-token --config " + config
+                + " HOST'");
     }
 }

@@ -23,16 +23,19 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "join-token",
         description = {
-            "Print what another machine needs to join a secure cluster: its own certificate and key, and the cluster's id.",
-            "Run it where the cluster was made secure. The token lets any machine join as a node: send it like a password."
+            "Print a token that lets another machine join a secure cluster.",
+            "The token contains a certificate and key for the new node, and the cluster id. Run this"
+                    + " command on the machine where the cluster was secured. Any machine with the token can join as"
+                    + " a node, so protect it like a password."
         },
         mixinStandardHelpOptions = true,
         footer = {
             "",
             "Example:",
             "  barnabas quorum join-token --config node.properties node2.example",
-            "  barnabas quorum format --config node.properties --join                 # on node2, asks for it",
-            "  barnabas start --join node1:9092 --token                               # or this, without settings"
+            "  barnabas quorum format --config node.properties --join                 # on node2; prompts"
+                    + " for the token",
+            "  barnabas start --join node1:9092 --token                               # or without a settings file"
         })
 final class QuorumJoinTokenCommand implements Runnable {
 
@@ -42,13 +45,17 @@ final class QuorumJoinTokenCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "This node's node.properties.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            required = true,
+            description = "The node's settings file, node.properties.")
     private Path config;
 
     @Parameters(
             arity = "1..*",
             paramLabel = "HOST",
-            description = "The names and addresses under which clients will reach the other machine.")
+            description = "The host names and addresses at which clients will reach the new machine.")
     private List<String> hosts;
 
     @Override

@@ -40,10 +40,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "recover",
         description = {
-            "Bring a cluster back after the majority of its voters is lost for good.",
-            "Run it on a surviving node that is stopped, while all other survivors run. It shows what survives, what may be"
-                    + " LOST and which nodes are shut out, and asks. Then it makes this node the only voter, runs it until all"
-                    + " partitions are back, and stops it again. New nodes get the missing replicas when they join.",
+            "Recover a cluster after a majority of its voters is permanently lost.",
+            "Stop one surviving node and run this command on its machine, while all other surviving nodes"
+                    + " are running. The command shows what survives, what may be LOST and which nodes will be"
+                    + " excluded, and asks for confirmation. It then makes this node the only voter, runs the node"
+                    + " until all partitions are recovered, and stops it again. New nodes receive the missing"
+                    + " replicas when they join.",
             "The exit code is 0 only when every partition can commit. The command may be interrupted and repeated."
         },
         mixinStandardHelpOptions = true,
@@ -56,12 +58,17 @@ import picocli.CommandLine.Spec;
 final class QuorumRecoverCommand implements Runnable {
 
     private static final String UNFINISHED =
-            ". The metadata is recovered, and the rest follows when this node starts, or when the command is repeated";
+            ". The metadata is recovered. Recovery of the partitions continues when you start this node or"
+                    + " repeat the command";
 
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The node's node.properties.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            required = true,
+            description = "The node's settings file, node.properties.")
     private Path config;
 
     @Mixin
@@ -74,7 +81,8 @@ final class QuorumRecoverCommand implements Runnable {
             names = "--lost",
             paramLabel = "ID",
             split = ",",
-            description = "Nodes that are lost although their address accepts connections, as a proxy does.")
+            description = "Nodes to treat as lost even though their address accepts connections, for example"
+                    + " through a proxy.")
     private Set<Integer> lost = new HashSet<>();
 
     @Option(
@@ -82,7 +90,8 @@ final class QuorumRecoverCommand implements Runnable {
             paramLabel = "TIME",
             converter = Durations.Converter.class,
             defaultValue = "10m",
-            description = "How long to wait for the other survivors and the partitions (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for the other surviving nodes and the partitions (default:"
+                    + " ${DEFAULT-VALUE}).")
     private Duration wait;
 
     @Override
@@ -101,7 +110,7 @@ final class QuorumRecoverCommand implements Runnable {
                     return;
                 }
                 confirmation.requireWord("recover");
-                out.println("The metadata is recovered; what it was before is kept in " + recovery.apply(plan));
+                out.println("The metadata is recovered; the previous metadata is kept in " + recovery.apply(plan));
                 out.flush();
             }
             Progress progress = finish(node, out);
@@ -120,7 +129,7 @@ final class QuorumRecoverCommand implements Runnable {
         NodeUser.of(node.metadataDir(), node.metadataDir()).account().ifPresent(account -> {
             String user = account.owner().getName();
             throw new CommandFailedException(node.metadataDir() + " belongs to the user " + user
-                    + ", so the command must not run as root; put 'sudo -u " + user + "' before it");
+                    + ", so the command must not run as root; run it with 'sudo -u " + user + "'");
         });
     }
 
@@ -136,7 +145,7 @@ final class QuorumRecoverCommand implements Runnable {
         try {
             if (!new ProgressWait(wait, progress::did).await(run::isDone, () -> progress.awaited)) {
                 throw new CommandFailedException(
-                        "waited " + Durations.inWords(wait) + " for " + progress.awaited + UNFINISHED);
+                        "timed out after " + Durations.inWords(wait) + " waiting for " + progress.awaited + UNFINISHED);
             }
             run.get();
         } catch (ExecutionException e) {
@@ -162,24 +171,26 @@ final class QuorumRecoverCommand implements Runnable {
     }
 
     private void report(NodeConfig node, Progress progress, PrintWriter out) {
-        out.println("Transactions may have stayed open. When the cluster runs, restart their producers, and run '"
-                + Program.line("barnabas transaction hanging") + "'. End each one that no coordinator knows with '"
+        out.println("Some transactions may still be open. When the cluster is running, restart their producers"
+                + " and run '" + Program.line("barnabas transaction hanging")
+                + "'. Abort each transaction that no coordinator knows with '"
                 + Program.line("barnabas transaction abort --partition TOPIC:P --producer ID")
-                + "': until then it blocks consumers of committed records.");
+                + "'. Until then, it blocks read_committed consumers.");
         out.flush();
         progress.failures.forEach(failure -> spec.commandLine().getErr().println("barnabas: " + failure));
         String start = Program.line("barnabas node start --config " + Program.quoted(config));
         if (!progress.failures.isEmpty()) {
-            throw new CommandFailedException("the metadata quorum is back, but " + progress.failures.size() + " of "
-                    + Counts.of(progress.partitions, "partition") + " cannot commit. Start node " + node.nodeId()
-                    + ", and 'barnabas status' says what to do");
+            throw new CommandFailedException("the metadata quorum is recovered, but " + progress.failures.size()
+                    + " of " + Counts.of(progress.partitions, "partition") + " cannot commit. Start node "
+                    + node.nodeId() + ", then run 'barnabas status' to see what to do");
         }
         out.println("The cluster is recovered: " + Counts.of(progress.partitions, "partition")
                 + " checked, each has a leader and can commit. Start node " + node.nodeId()
-                + " now, by its service manager or with");
+                + " now, with its service manager or with this command:");
         out.println("  " + start);
-        out.println("Then add new or emptied nodes: the topics get their replication factors back by themselves. Until"
-                + " then records are acknowledged by fewer replicas, whatever min.insync.replicas says.");
+        out.println("Then add new or emptied nodes. The replication factor of each topic is restored"
+                + " automatically. Until then, records are acknowledged by fewer replicas, regardless of"
+                + " min.insync.replicas.");
     }
 
     /** Prints what the node does, and remembers the outcome. */

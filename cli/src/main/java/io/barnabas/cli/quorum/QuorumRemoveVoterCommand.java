@@ -23,8 +23,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "remove-voter",
         description = {
-            "Take a node's vote in the metadata quorum, which it follows from then on. It need not run.",
-            "Refused when the other voters that are live would be no majority. A leader transfers its leadership first."
+            "Remove a node from the voters of the metadata quorum.",
+            "The node stays in the cluster and does not have to be running. The request is rejected if the"
+                    + " remaining live voters would not form a majority. If the node is the quorum leader, it"
+                    + " transfers leadership first."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quorum remove-voter 3"})
@@ -50,7 +52,7 @@ final class QuorumRemoveVoterCommand implements Runnable {
         try (Admin admin = cluster.admin()) {
             if (confirmation.proceed(() -> check(admin))) {
                 cluster.get(admin.removeRaftVoter(node, Uuid.ZERO_UUID).all());
-                output.messages().println("Node " + node + " does not vote in the metadata quorum any more");
+                output.messages().println("Node " + node + " is no longer a voter in the metadata quorum");
             }
             if (output.isJson()) {
                 Output.json(

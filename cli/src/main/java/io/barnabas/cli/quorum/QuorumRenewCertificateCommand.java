@@ -16,8 +16,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "renew-certificate",
         description = {
-            "Give a node of a secure cluster a new certificate. It is used within seconds, without a restart.",
-            "On the machine where the cluster was made secure, --config is enough; the others need a new join token."
+            "Renew the certificate of a node in a secure cluster.",
+            "The node uses the new certificate within seconds, without a restart. On the machine where the"
+                    + " cluster was secured, --config is enough. On other machines, you also need a new join token."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -31,7 +32,11 @@ final class QuorumRenewCertificateCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--config", paramLabel = "FILE", required = true, description = "The node's node.properties.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            required = true,
+            description = "The node's settings file, node.properties.")
     private Path config;
 
     @Option(
@@ -39,8 +44,8 @@ final class QuorumRenewCertificateCommand implements Runnable {
             paramLabel = "TOKEN",
             interactive = true,
             arity = "0..1",
-            prompt = "What 'barnabas quorum join-token' printed: ",
-            description = "What 'barnabas quorum join-token' printed; asked for when it is left out.")
+            prompt = "Join token (from 'barnabas quorum join-token'): ",
+            description = "The token from 'barnabas quorum join-token'. Omit the value to be prompted for it.")
     private @Nullable String token;
 
     @Override
@@ -59,14 +64,15 @@ final class QuorumRenewCertificateCommand implements Runnable {
         spec.commandLine()
                 .getOut()
                 .println("The node has a new certificate in " + security.identity()
-                        + ". New connections use it, except at listeners with another ssl.keystore.location;"
-                        + " 'barnabas config describe node:ID' shows those");
+                        + ". New connections use it, except on listeners with a different"
+                        + " ssl.keystore.location; 'barnabas config describe node:ID' shows these listeners");
         if (hasNewAuthority) {
             spec.commandLine()
                     .getOut()
-                    .println(security.authority()
-                            + " is new too: renew the other nodes' certificates with join tokens, and"
-                            + " copy the file to clients. The old one works until it ends");
+                    .println("The CA certificate " + security.authority()
+                            + " was also renewed. Renew the certificates of the other nodes with join"
+                            + " tokens, and copy this file to the clients. The old CA certificate works"
+                            + " until it expires");
         }
     }
 }

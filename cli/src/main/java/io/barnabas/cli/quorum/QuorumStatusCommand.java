@@ -16,7 +16,8 @@ import picocli.CommandLine.Spec;
 /** Shows the metadata quorum. */
 @Command(
         name = "status",
-        description = "Show the metadata quorum: leader, term, members and how far each has come.",
+        description = "Show the leader, term and members of the metadata quorum, and the replication progress of"
+                + " each member.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quorum status"})
 final class QuorumStatusCommand implements Runnable {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** Stops a local cluster. */
 @Command(
         name = "stop",
-        description = "Stop the nodes of a local cluster; their data stays.",
+        description = "Stop the nodes of a local cluster and keep their data.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quorum stop --dir my-cluster"})
 final class QuorumStopCommand implements Runnable {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 /** Transfers leadership of the metadata quorum to a voter. */
 @Command(
         name = "transfer",
-        description = "Transfer leadership of the metadata quorum to a voter, say before work on the leader's machine.",
+        description = "Transfer leadership of the metadata quorum to another voter, for example before maintenance.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas quorum transfer 2"})
 final class QuorumTransferCommand implements Runnable {
@@ -37,7 +37,7 @@ final class QuorumTransferCommand implements Runnable {
     @Mixin
     private ClusterClient cluster;
 
-    @Parameters(paramLabel = "ID", description = "The node's id.")
+    @Parameters(paramLabel = "ID", description = "The id of the voter that becomes the leader.")
     private int node;
 
     @Override
@@ -45,17 +45,18 @@ final class QuorumTransferCommand implements Runnable {
         try (Admin admin = cluster.admin()) {
             QuorumInfo quorum = cluster.get(admin.describeMetadataQuorum().quorumInfo());
             if (quorum.leaderId() == node) {
-                spec.commandLine().getOut().println("Node " + node + " leads the metadata quorum already");
+                spec.commandLine().getOut().println("Node " + node + " is already the leader of the metadata quorum");
                 return;
             }
             Errors error = ask(cluster.get(admin.describeCluster().controller()), quorum);
             switch (error) {
-                case NONE -> spec.commandLine().getOut().println("Node " + node + " leads the metadata quorum");
+                case NONE ->
+                    spec.commandLine().getOut().println("Node " + node + " is now the leader of the metadata quorum");
                 case VOTER_NOT_FOUND ->
                     throw new CommandFailedException("node " + node
-                            + " does not vote in the metadata quorum; 'barnabas quorum status' shows the voters");
+                            + " is not a voter of the metadata quorum; 'barnabas quorum status' shows the" + " voters");
                 case FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH ->
-                    throw new CommandFailedException("another node was elected leader meanwhile; try again");
+                    throw new CommandFailedException("another node was elected leader in the meantime; try again");
                 default -> throw new CommandFailedException("leadership was not transferred: " + error.message());
             }
         }
@@ -83,7 +84,7 @@ final class QuorumTransferCommand implements Runnable {
                                     .getFirst()
                                     .errorCode());
         } catch (IOException e) {
-            throw new CommandFailedException("node " + any.id() + " gave no answer: " + e.getMessage(), e);
+            throw new CommandFailedException("node " + any.id() + " did not respond: " + e.getMessage(), e);
         }
     }
 }

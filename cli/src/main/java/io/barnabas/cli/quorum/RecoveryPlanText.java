@@ -23,8 +23,8 @@ final class RecoveryPlanText {
         List<String> lines = new ArrayList<>();
         lines.add(
                 plan.isRepeated()
-                        ? "An earlier recovery of cluster " + plan.clusterId() + " is not finished, and is made again."
-                                + " What it has given up stays lost."
+                        ? "An earlier recovery of cluster " + plan.clusterId()
+                                + " did not finish and will be repeated. Data that it discarded remains lost."
                         : "Cluster " + plan.clusterId() + " has lost the majority of its voters, "
                                 + nodes(nodes.voters()) + ".");
 
@@ -33,49 +33,53 @@ final class RecoveryPlanText {
                 + Counts.of(plan.topics(), "topic") + "; this node becomes the only voter");
         lines.add("  the replicas on " + nodes(nodes.survivors()));
         plan.offlineDirectories()
-                .forEach(reason -> lines.add("    but not those in an offline log directory of node " + nodes.self()
-                        + ". Bring it back first if you can: " + reason));
+                .forEach(reason -> lines.add("    except the replicas in an offline log directory of node "
+                        + nodes.self() + ". Restore that directory first if you can: " + reason));
         if (nodes.survivors().size() > 1) {
-            lines.add("    the disks of the other nodes were not checked; their logs name those that are offline");
+            lines.add("    the disks of the other nodes were not checked; the log of each node reports its"
+                    + " offline disks");
         }
         if (!nodes.withoutMetadata().isEmpty()) {
-            lines.add("  any replicas that are left on " + nodes(nodes.withoutMetadata())
-                    + ", where the metadata is gone; the lists below do not count on them");
+            lines.add("  any replicas that remain on " + nodes(nodes.withoutMetadata())
+                    + ", where the metadata is missing; the lists below do not count these replicas");
         }
         if (partitions.complete() > 0) {
             lines.add("  all acknowledged records of " + Counts.of(partitions.complete(), "partition"));
         }
 
         lines.add("What may be LOST:");
-        lines.add("  changes that only the lost voters knew: topics, settings, users, committed offsets, transactions");
+        lines.add("  changes that only the lost voters had stored: topics, settings, users, committed"
+                + " offsets, transactions");
         add(
                 lines,
                 partitions.minority(),
                 "the newest acknowledged records of ",
-                ", of which a minority of the replicas survives, or whose replicas were being changed");
+                ", where only a minority of the replicas survives or a reassignment was in progress");
         add(
                 lines,
                 partitions.withoutReplica(),
                 "ALL records of ",
-                " without a surviving replica, except those in the remote storage");
+                " without a surviving replica, except the records in the remote storage");
         add(
                 lines,
                 partitions.unknown(),
                 "this node's replicas of ",
-                " that the metadata does not know; their files are kept in partitions-before-recovery-*");
+                " that are not in the metadata; their files are kept in partitions-before-recovery-*");
         if (partitions.minority().contains("_schemas:0")
                 || partitions.withoutReplica().contains("_schemas:0")) {
-            lines.add(
-                    "  schemas, whose ids are given to new ones: import the lost schemas before others are registered");
+            lines.add("  schemas, whose ids will be reused for new schemas: import the lost schemas before"
+                    + " any others are registered");
         }
 
         if (!nodes.shutOut().isEmpty()) {
-            lines.add("Shut out for good, with all their data; if one of them can still be started, do that instead:");
+            lines.add("Permanently excluded, with all their data (if one of these nodes can still be"
+                    + " started, start it instead):");
             nodes.shutOut().forEach((node, reason) -> lines.add("  node " + node + ": " + reason));
         }
         if (plan.featureLevel() < QuorumRecovery.FEATURE_LEVEL) {
-            lines.add("The feature level rises from " + plan.featureLevel() + " to " + QuorumRecovery.FEATURE_LEVEL
-                    + ", as by 'barnabas upgrade finish': all survivors must run this release.");
+            lines.add("The feature level will be raised from " + plan.featureLevel() + " to "
+                    + QuorumRecovery.FEATURE_LEVEL
+                    + ", as with 'barnabas upgrade finish'. All surviving nodes must run this release.");
         }
         return lines;
     }

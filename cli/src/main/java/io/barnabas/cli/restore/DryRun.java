@@ -30,9 +30,8 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
     static DryRun of(Plan plan, Request request, Optional<Target> answered, Notes notes) {
         if (request.isWholeCluster()
                 && answered.filter(cluster -> isOriginal(cluster, plan)).isPresent()) {
-            notes.add("only the backup is checked, since the cluster at "
-                    + answered.get().cluster().bootstrap()
-                    + " is the one that has written it; a real run needs an empty cluster");
+            notes.add("only the backup was checked, because the cluster at "
+                    + answered.get().cluster().bootstrap() + " wrote it; a real restore requires an empty cluster");
             return new DryRun(plan, request, Optional.empty(), notes);
         }
         return new DryRun(plan, request, answered, notes);
@@ -51,7 +50,7 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
         int failures = notes.failures().size();
         target.ifPresent(this::askCluster);
         if (notes.failures().size() > failures) {
-            notes.progress("--backup-only checks the backup without asking a cluster");
+            notes.progress("--backup-only checks the backup without contacting a cluster");
         }
         RetentionWarnings.warn(plan.topics(), plan::setting, notes);
         Comparison schemas = readsRecords ? readRecords() : new Comparison(List.of());
@@ -69,7 +68,7 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
             step.run();
         } catch (CommandFailedException e) {
             Retries.rethrowUnlessRefusal(e);
-            notes.failed("a real run would be refused: " + e.getMessage());
+            notes.failed("a real restore would be rejected: " + e.getMessage());
         }
     }
 
@@ -119,8 +118,9 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
         for (Plan.Partition partition : Plan.partitionsOf(List.of(topic))) {
             int largest = records.of(partition.id()).largestBatch();
             if (largest > Integer.parseInt(plan.setting(topic, key))) {
-                notes.failed("a real run would be refused: " + PartitionRef.name(partition.id()) + " has a batch of "
-                        + largest + " bytes, more than " + key + " allows; add --config " + key + "=" + largest);
+                notes.failed("a real restore would be rejected: " + PartitionRef.name(partition.id())
+                        + " has a batch of " + largest + " bytes, more than " + key + " allows; add --config " + key
+                        + "=" + largest);
             }
         }
     }

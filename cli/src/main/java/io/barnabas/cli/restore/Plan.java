@@ -79,7 +79,9 @@ record Plan(
                         from,
                         Gap.UNKNOWN,
                         true,
-                        backup.isRebuilt() ? "the manifest is lost" : "the backup is of an unfinished restore"));
+                        backup.isRebuilt()
+                                ? "the manifest is lost"
+                                : "the backup was written by an unfinished restore"));
             }
             return gaps;
         }

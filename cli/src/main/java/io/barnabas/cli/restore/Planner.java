@@ -85,11 +85,11 @@ final class Planner {
                 .map(Plan.Topic::name)
                 .toList();
         if (!empty.isEmpty()) {
-            notes.add("not tiered, so restored without records: " + Notes.named(empty));
+            notes.add("these topics were not tiered, so they are restored without records: " + Notes.named(empty));
         }
         if (request.untilMs().isPresent()) {
-            notes.add("each partition is cut before its first record later than " + Notes.time(untilMs)
-                    + "; a transaction or a change across partitions may be restored in part");
+            notes.add("each partition is restored up to its first record later than " + Notes.time(untilMs)
+                    + "; a transaction or a change that spans partitions may be only partly restored");
         }
         return new Plan(
                 root,
@@ -107,8 +107,8 @@ final class Planner {
                 .map(Plan.Topic::name)
                 .toList();
         if (!schedules.isEmpty()) {
-            notes.add("the waiting records in " + Notes.named(schedules)
-                    + " are delivered after the restore, and at once if their time has passed");
+            notes.add("the delayed records in " + Notes.named(schedules)
+                    + " are delivered after the restore, immediately if their delivery time has passed");
         }
     }
 
@@ -121,9 +121,9 @@ final class Planner {
                         .add(topic.name());
             }
         }));
-        bySetting.forEach(
-                (setting, names) -> notes.add(setting + " was a default of the old cluster and is none of this one,"
-                        + " so it is set for " + Notes.named(names)));
+        bySetting.forEach((setting, names) ->
+                notes.add(setting + " was a default in the old cluster but is not in this cluster, so it is set"
+                        + " explicitly for " + Notes.named(names)));
     }
 
     /** Deleted records are purged after a time, and the backup then no longer shows where the log began before. */
@@ -139,9 +139,8 @@ final class Planner {
                 .map(Plan.Topic::name)
                 .toList();
         if (!purged.isEmpty()) {
-            notes.add(
-                    "warning: the time of --until is beyond storage.backup.retention.ms, so records that were deleted since"
-                            + " then may be purged, and missing before the start of " + Notes.named(purged));
+            notes.add("warning: --until is older than storage.backup.retention.ms, so records deleted since"
+                    + " then may have been purged and may be missing from the start of " + Notes.named(purged));
         }
     }
 
@@ -160,10 +159,10 @@ final class Planner {
                     && !topic.stored().hasEnded()
                     && metadataMs.isPresent()
                     && (Math.min(uploadedMs, listedMs) - metadataMs.get() - LATE_BACKUP_MS) / 2 > intervalMs) {
-                notes.add("warning: the newest metadata backup is of " + Notes.time(metadataMs.get()) + ", but "
-                        + topic.name()
-                        + " was uploaded until " + Notes.time(uploadedMs) + ". Later backups are missing, and with them"
-                        + " later changes of topics, settings, users and positions");
+                notes.add("warning: the newest metadata backup is from " + Notes.time(metadataMs.get()) + ", but "
+                        + topic.name() + " was uploaded until " + Notes.time(uploadedMs)
+                        + ". Later backups are missing, so later changes to topics, settings, users and"
+                        + " group offsets are not restored");
                 return;
             }
         }
@@ -219,7 +218,8 @@ final class Planner {
         Map<String, String> settings = new TreeMap<>(entry.settings());
         if (!settings.getOrDefault(Copies.FOLLOWS, "").isEmpty()
                 && RestoreMark.parse(settings.get(Copies.FOLLOWS)).isEmpty()) {
-            notes.add("topics that followed another cluster become ordinary, writable topics: a backup has no links");
+            notes.add("topics that mirrored another cluster are restored as ordinary, writable topics,"
+                    + " because a backup does not include links");
         }
         settings.keySet().removeAll(LEFT_OUT);
         if (!(request.isWholeCluster() && name.equals(Plan.SCHEMAS)) && !ScheduleNames.isSchedule(name, settings)) {
@@ -228,12 +228,14 @@ final class Planner {
         Map<String, String> inherited = InheritedSettings.of(settings, stored.nodeSettings());
         defaults.ifPresent(nodes -> settings.putAll(InheritedSettings.differingFrom(inherited, nodes)));
         if (records.stream().anyMatch(partition -> partition.isRebuilt() && partition.endOffset() > 0)) {
-            notes.failed("a manifest of " + entry.name() + " is lost or damaged, and its segments are read without it:"
-                    + " deleted records may be back, and the last ones may be missing");
+            notes.failed("a manifest of " + entry.name()
+                    + " is lost or damaged, so its segments are read without it: deleted records may"
+                    + " reappear, and the newest records may be missing");
         }
         if (records.stream().anyMatch(PartitionBackup::usesUnlistedObjects)) {
-            notes.add("some records of " + entry.name() + " are read from objects that its manifest does not list;"
-                    + " if the topic is compacted, replaced values may be back");
+            notes.add("some records of " + entry.name()
+                    + " are read from objects that its manifest does not list; if the topic is compacted,"
+                    + " replaced values may reappear");
         }
         RestoreMark mark =
                 new RestoreMark(source.id(), stored.isUploaded() ? entry.directory() : entry.id(), request.untilMs());

@@ -106,7 +106,7 @@ final class RecordCopy implements AutoCloseable {
     void append(TopicPartition partition, CopiedBatches batches) {
         if (!new Line(partition).send(batches)) {
             throw new CommandFailedException(
-                    PartitionRef.name(partition) + " has grown meanwhile; does another restore run?");
+                    PartitionRef.name(partition) + " has grown unexpectedly; check whether another restore is running");
         }
     }
 
@@ -124,7 +124,7 @@ final class RecordCopy implements AutoCloseable {
                 throws ExecutionException, InterruptedException {
             for (long end = copyEnd;
                     !copyFrom(backup.reader(end), end == 0 ? Optional.of(scans.get()) : Optional.empty()); ) {
-                pause("the copy has more records than its leader has told");
+                pause("the partition's end offset has moved");
                 end = Objects.requireNonNull(target.endOffsets(List.of(id)).get(id));
             }
         }
@@ -168,7 +168,7 @@ final class RecordCopy implements AutoCloseable {
                 if (!(error.exception() instanceof RetriableException)
                         && failingFor().compareTo(target.lag().settings()) > 0) {
                     requireSameTopics.run();
-                    throw new CommandFailedException(PartitionRef.name(id) + " refuses the records: " + cause
+                    throw new CommandFailedException(PartitionRef.name(id) + " rejected the records: " + cause
                             + (error == Errors.MESSAGE_TOO_LARGE
                                     ? "; run the restore again with --config max.message.bytes=BYTES"
                                     : ""));
@@ -229,7 +229,7 @@ final class RecordCopy implements AutoCloseable {
                 requireSameTopics.run();
             }
             if (!target.retries().pause(PartitionRef.name(id) + ": " + cause, failingFor())) {
-                throw new CommandFailedException(PartitionRef.name(id) + " takes no records: " + cause);
+                throw new CommandFailedException(PartitionRef.name(id) + " does not accept records: " + cause);
             }
         }
     }

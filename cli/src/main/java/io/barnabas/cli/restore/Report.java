@@ -65,7 +65,8 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
                 : Optional.of(topic.records().get(partition));
         List<Gap> gaps = new ArrayList<>(backup.isPresent() ? topic.gaps(partition) : List.of());
         if (differs) {
-            gaps.addFirst(new Gap(topic.within(partition, 0), Gap.UNKNOWN, true, "the copy differs from the backup"));
+            gaps.addFirst(new Gap(
+                    topic.within(partition, 0), Gap.UNKNOWN, true, "the restored data differs from the backup"));
         }
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("topic", topic.name());
@@ -143,7 +144,7 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
         double megabytes = done.bytes() / 1e6;
         return (isDryRun ? "Would restore " : "Restored ") + things + " from "
                 + plan.source().id()
-                + metadataTime().map(time -> ", with the metadata of " + time).orElse("")
+                + metadataTime().map(time -> ", with the metadata from " + time).orElse("")
                 + (isDryRun
                         ? String.format(Locale.ROOT, ": %,.1f MB. Nothing was changed.", megabytes)
                         : String.format(
@@ -152,7 +153,7 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
                                 megabytes,
                                 done.copying().toMillis() / 1e3,
                                 isComplete()
-                                        ? "The copy was read back and compared with the backup."
+                                        ? "The restored data was read back and compared with the backup."
                                         : "The restore is incomplete."));
     }
 
@@ -168,9 +169,9 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
         ComparisonReport.requireEqual(
                 done.comparison(),
                 isDryRun
-                        ? "a real run would find the same"
-                        : "the topics are open. Correct settings and positions by hand; if records differ, restore the topic"
-                                + " again with --topic and --as");
+                        ? "a real restore would have the same problems"
+                        : "the topics are writable. Correct the settings and group offsets manually;"
+                                + " if records differ, restore the topic again with --topic and --as");
     }
 
     private Optional<String> shortfall() {
@@ -188,7 +189,9 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
                         && backup.gaps().stream().anyMatch(Gap::isLoss));
         List<String> failures = notes.failures();
         if (!damaged.isEmpty() && (isCertain || failures.isEmpty())) {
-            return Optional.of((isCertain ? "the store has lost records of " : "the store may have lost records of ")
+            return Optional.of((isCertain
+                            ? "the remote storage has lost records of "
+                            : "the remote storage may have lost records of ")
                     + Notes.named(damaged));
         }
         return failures.stream()

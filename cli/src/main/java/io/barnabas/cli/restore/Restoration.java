@@ -63,7 +63,7 @@ final class Restoration {
             }
             return new Done(groups, hasAcls, bytes, copying, new Comparison(differences));
         } catch (CommandFailedException e) {
-            notes.progress("the restore is unfinished; the same command goes on with it");
+            notes.progress("the restore did not finish; run the same command to resume it");
             throw e;
         }
     }

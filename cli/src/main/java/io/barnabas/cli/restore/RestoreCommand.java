@@ -38,10 +38,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "restore",
         description = {
-            "Bring back tiered topics, or a whole cluster into an empty one, from the bucket or directory of storage.url.",
-            "Every record keeps its offset, and groups get their positions. The backup is only read. When it is stopped,"
-                    + " the same command goes on. It ends by reading the copy back, and exits with 1 when that differs from the"
-                    + " backup, or when something that was backed up is lost or refused."
+            "Restore tiered topics, or a whole cluster, from a backup in remote storage.",
+            "A whole cluster can be restored only into an empty cluster. Every record keeps its offset,"
+                    + " and group offsets are restored. The backup is never modified. If the restore is interrupted,"
+                    + " run the same command to resume it. Finally, the command reads the restored data back. The"
+                    + " exit code is 1 if that data differs from the backup, or if anything that was backed up is"
+                    + " lost or rejected."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -69,54 +71,58 @@ public final class RestoreCommand implements Runnable {
     @Option(
             names = "--topic",
             paramLabel = "TOPIC",
-            description =
-                    "Only this topic, also if it was deleted; TOPIC/ID for one of several that had the name. May be"
-                            + " given several times.")
+            description = "Restore only this topic, even if it was deleted. Use TOPIC/ID if several topics have"
+                    + " had the same name. May be repeated.")
     private List<String> topics = List.of();
 
-    @Option(names = "--as", paramLabel = "NEW", description = "Another name for the one topic.")
+    @Option(
+            names = "--as",
+            paramLabel = "NEW",
+            description = "Restore the topic under this name. Requires exactly one --topic.")
     private @Nullable String newName;
 
     @Option(
             names = "--until",
             paramLabel = "TIME",
             converter = From.TimeConverter.class,
-            description = "Restore what there was at this time, such as '2026-12-01 08:00' (UTC).")
+            description = "Restore the data as of this time, such as '2026-12-01 08:00' (UTC).")
     private From.@Nullable Time until;
 
     @Option(
             names = "--dry-run",
-            description =
-                    "Read and check the backup, ask the cluster if one answers, and report what would be restored.")
+            description = "Read and check the backup, check the target cluster if it is reachable, and report"
+                    + " what would be restored.")
     private boolean dryRun;
 
     @Option(
             names = "--backup-only",
-            description = "With --dry-run: ask no cluster, as for checking the backup of a cluster that still runs.")
+            description = "With --dry-run: do not contact a cluster. Use this option to check the backup of a"
+                    + " running cluster.")
     private boolean backupOnly;
 
     @Option(
             names = "--quick",
-            description =
-                    "As --backup-only, and check only that all objects exist with their sizes. Downloads no records.")
+            description = "Like --backup-only, but check only that all objects exist and have the expected"
+                    + " sizes. No records are downloaded.")
     private boolean quick;
 
     @Option(
             names = "--cluster",
             paramLabel = "STORAGE_ID",
-            description = "The directory of the cluster, when several share the URL.")
+            description = "The backup directory of the cluster to restore, if several clusters share the URL.")
     private @Nullable String storageId;
 
     @Option(
             names = "--replication-factor",
             paramLabel = "N",
-            description = "Copies of each partition (default: as before, and at most as many as there are nodes).")
+            description = "The number of replicas of each partition (default: as in the backup, limited to the"
+                    + " number of nodes).")
     private @Nullable Short replicas;
 
     @Option(
             names = "--config",
             paramLabel = "KEY=VALUE",
-            description = "A setting of the restored topics, in place of the backup's. May be given several times.")
+            description = "Override a setting of the restored topics. May be repeated.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
     private MetadataLag lag = MetadataLag.USUAL;
@@ -150,8 +156,8 @@ public final class RestoreCommand implements Runnable {
             admin.ifPresent(Admin::close);
         }
         if (quick) {
-            notes.add(
-                    "--quick has checked only the sizes of the objects, not their checksums, and has asked no cluster");
+            notes.add("--quick checked only the sizes of the objects, not their checksums, and did not"
+                    + " contact a cluster");
         }
         report.print(output, spec.commandLine().getOut());
         spec.commandLine().getOut().flush();
@@ -171,7 +177,7 @@ public final class RestoreCommand implements Runnable {
             if (!dryRun || e.isCausedBy(AuthenticationException.class)) {
                 throw e;
             }
-            notes.add("only the backup is checked, since no cluster answers at " + cluster.bootstrap());
+            notes.add("only the backup was checked, because no cluster answers at " + cluster.bootstrap());
             return Optional.empty();
         }
     }
@@ -196,9 +202,11 @@ public final class RestoreCommand implements Runnable {
         require(newName == null || request.topics().size() == 1, "--as needs exactly one --topic");
         require(
                 Set.copyOf(request.names()).size() == request.topics().size(),
-                "two topics would get one name; restore one after the other, with --as");
-        require(replicas == null || replicas > 0, "--replication-factor is at least 1");
-        require(!request.configs().containsKey(Copies.FOLLOWS), "a restore sets " + Copies.FOLLOWS + " itself");
+                "two topics would be restored under the same name; restore them separately, with --as");
+        require(replicas == null || replicas > 0, "--replication-factor must be at least 1");
+        require(
+                !request.configs().containsKey(Copies.FOLLOWS),
+                Copies.FOLLOWS + " cannot be overridden, because the restore sets it");
         request.configs().keySet().stream()
                 .filter(key -> !TopicConfigs.all().containsKey(key))
                 .forEach(key -> require(false, TopicConfigs.unknown(key)));

@@ -54,7 +54,8 @@ final class RestoredGroups {
                 .map(GroupListing::groupId)
                 .toList();
         if (!busy.isEmpty()) {
-            String message = "these groups have members, so their positions would not be set: " + Notes.named(busy);
+            String message =
+                    "these groups have active members, so their offsets would not be restored: " + Notes.named(busy);
             if (isRenamed) {
                 notes.add(message);
             } else {
@@ -69,7 +70,8 @@ final class RestoredGroups {
                 one -> isRenamed
                         && one.item().isGroup()
                         && inUse.contains(one.item().name()),
-                "the group has members, and the copy has another name than the topic that they read");
+                "the group has active members, and the restored topic has a different name from the topic"
+                        + " that they consume");
     }
 
     /** Sets the positions; returns the groups that have them. */
@@ -87,7 +89,8 @@ final class RestoredGroups {
             awaitOldest().ifPresent(restored::add);
         }
         if (!inUse.isEmpty()) {
-            notes.add("these groups have members, so their positions are not set: " + String.join(", ", inUse));
+            notes.add("these groups have active members, so their offsets were not restored: "
+                    + String.join(", ", inUse));
         }
         return restored;
     }
@@ -119,7 +122,7 @@ final class RestoredGroups {
             if (e.isCausedBy(UnknownMemberIdException.class) || e.isCausedBy(GroupNotEmptyException.class)) {
                 inUse.add(group.id());
             } else {
-                notes.failed("the positions of group " + group.id() + " are not set: " + e.getMessage());
+                notes.failed("the offsets of group " + group.id() + " were not restored: " + e.getMessage());
             }
             return Optional.empty();
         }

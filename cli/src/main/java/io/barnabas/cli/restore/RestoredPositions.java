@@ -90,11 +90,11 @@ final class RestoredPositions {
         Set<String> moved = new TreeSet<>();
         forEachPage(topics, moved::add, _ -> {});
         if (!moved.isEmpty()) {
-            notes.add("the last records of " + names(topics, behind)
-                    + " are not in the backup. So that no program skips"
-                    + " inputs whose results are missing, each of these groups is moved back to its position of "
+            notes.add("the newest records of " + names(topics, behind)
+                    + " are not in the backup. To keep applications from skipping input whose results are"
+                    + " missing, each of these groups is moved back to its offsets as of "
                     + Notes.time(earlier.orElseThrow().name().timeMs())
-                    + ", or to the start where it had none yet, and reads some records again: " + Notes.named(moved));
+                    + ", or to the start if it had none, and will read some records again: " + Notes.named(moved));
         }
         Set<String> ahead = new TreeSet<>();
         if (!unsafe.isEmpty()) {
@@ -105,10 +105,10 @@ final class RestoredPositions {
                     page -> page.forEach(group -> ahead.add(group.id())));
         }
         if (!ahead.isEmpty()) {
-            notes.add(
-                    "warning: " + names(topics, unsafe) + " lacks records that are older than the restored positions. A"
-                            + " program that writes there skips the inputs of those records until its group is moved back with"
-                            + " 'barnabas group reset-offsets'. The groups are: " + Notes.named(ahead));
+            notes.add("warning: " + names(topics, unsafe)
+                    + " is missing records that are older than the restored group offsets. An application"
+                    + " that writes there will skip the input for those records unless you move its group"
+                    + " back with 'barnabas group reset-offsets'. The groups are: " + Notes.named(ahead));
         }
     }
 

@@ -159,10 +159,9 @@ final class RestoredSchemaIds {
         }
         Comparison comparison = Comparison.of(expected, found);
         if (!comparison.isEqual()) {
-            notes.add("the records use schemas that this cluster's registry does not have under the same ids; while the"
-                    + " registry is empty, a restore with --cluster "
-                    + plan.source().id() + " --topic " + Plan.SCHEMAS
-                    + " brings them");
+            notes.add("the records use schemas that this cluster's registry does not have under the same"
+                    + " ids; while the registry is empty, a restore with --cluster "
+                    + plan.source().id() + " --topic " + Plan.SCHEMAS + " restores them");
         }
         return comparison;
     }
@@ -192,7 +191,7 @@ final class RestoredSchemaIds {
             consumer.seekToBeginning(List.of(REGISTRY));
             while (consumer.position(REGISTRY) < end) {
                 if (System.nanoTime() - deadlineNs > 0) {
-                    throw new TimeoutException("its records do not arrive");
+                    throw new TimeoutException("timed out reading its records");
                 }
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(100))) {
                     if (record.key() != null) {
@@ -236,7 +235,8 @@ final class RestoredSchemaIds {
                                 MemoryRecords.withRecords(Compression.NONE, records)
                                         .buffer(),
                                 end));
-        notes.add("restored records may use schema ids that the registry does not know, so it skips all up to "
+        notes.add("restored records may use schema ids that the registry does not know, so the registry"
+                + " skips all ids up to "
                 + ids.entrySet().stream()
                         .map(id -> new SchemaIds.Id(id.getKey(), id.getValue()).toString())
                         .collect(Collectors.joining(", ")));

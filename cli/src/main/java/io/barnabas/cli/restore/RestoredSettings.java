@@ -76,14 +76,14 @@ final class RestoredSettings {
             } catch (CommandFailedException e) {
                 if (attempt == STORE_TESTS) {
                     throw new CommandFailedException(
-                            e.getMessage() + "; give the cluster a store that its nodes can write to first: "
+                            e.getMessage() + "; first configure remote storage that the nodes can write to: "
                                     + Program.line("barnabas config set nodes " + URL + "=URL"),
                             e);
                 }
             }
         }
         notes.add("the cluster's " + URL + (validateOnly ? " would be " : " is now ") + root.get()
-                + ", where it has a directory of its own");
+                + ", where it has its own directory");
     }
 
     /** Sets the settings; those that the nodes have been given already stay. */
@@ -108,7 +108,7 @@ final class RestoredSettings {
                             new ConfigResource(ConfigResource.Type.CLIENT_METRICS, settings.name()),
                             values,
                             "client metrics " + settings.name());
-                default -> notes.failed("this release does not know settings of " + settings.resource());
+                default -> notes.failed("this release does not support settings for " + settings.resource());
             }
         }
     }
@@ -118,8 +118,8 @@ final class RestoredSettings {
                 .filter(key -> given.containsKey(key) && !given.get(key).equals(old.get(key)))
                 .toList();
         if (!kept.isEmpty()) {
-            notes.add("the nodes were given other values than the backup's for these settings, and keep them: "
-                    + Notes.named(kept));
+            notes.add("the nodes already have different values for these settings, so the values in the"
+                    + " backup are not applied: " + Notes.named(kept));
         }
     }
 
@@ -128,7 +128,7 @@ final class RestoredSettings {
         if (!values.isEmpty()
                 && refusal(() -> target.set(resource, values, validateOnly)).isPresent()) {
             values.forEach((key, value) -> refusal(() -> target.set(resource, Map.of(key, value), validateOnly))
-                    .ifPresent(why -> notes.failed(key + " of " + whose + " is not set: " + why)));
+                    .ifPresent(why -> notes.failed(key + " of " + whose + " was not restored: " + why)));
         }
     }
 
@@ -161,7 +161,7 @@ final class RestoredSettings {
             }
         }
         if (!kept.isEmpty()) {
-            notes.add("these users exist already, and keep their passwords: " + Notes.named(kept));
+            notes.add("these users already exist and keep their current passwords: " + Notes.named(kept));
         }
         if (validateOnly) {
             return;
@@ -174,7 +174,7 @@ final class RestoredSettings {
                             .toList());
             target.retries().call(() -> send(request)).results().stream()
                     .filter(result -> result.errorCode() != Errors.NONE.code())
-                    .forEach(result -> notes.failed("user " + result.user() + " is not restored: "
+                    .forEach(result -> notes.failed("user " + result.user() + " was not restored: "
                             + Objects.requireNonNullElse(
                                     result.errorMessage(),
                                     Errors.forCode(result.errorCode()).message())));
@@ -221,7 +221,7 @@ final class RestoredSettings {
             refusal(() -> target.ask(admin -> admin.alterClientQuotas(
                                     List.of(alteration), new AlterClientQuotasOptions().validateOnly(validateOnly))
                             .all()))
-                    .ifPresent(why -> notes.failed("the quota of " + quota.entity() + " is not set: " + why));
+                    .ifPresent(why -> notes.failed("the quota of " + quota.entity() + " was not restored: " + why));
         }
     }
 
@@ -250,7 +250,8 @@ final class RestoredSettings {
                         target.ask(admin -> admin.createAcls(acls).all());
                     }
                 });
-        refusal.ifPresent(why -> notes.failed("the ACLs are not restored, until this command is run again: " + why));
+        refusal.ifPresent(
+                why -> notes.failed("the ACLs were not restored; run this command again to restore them: " + why));
         return refusal.isEmpty();
     }
 }

@@ -60,8 +60,8 @@ final class RestoredTopics {
             Set<String> planned = Set.copyOf(names(plan.topics()));
             target.settingsOf(name -> !planned.contains(name))
                     .forEach((name, settings) -> RestoreMark.parse(settings.get(Copies.FOLLOWS))
-                            .ifPresent(mark -> notes.failed("topic '" + name + "' stays unfinished: a restore with "
-                                    + mark.options() + " has begun it, and this backup does not have it")));
+                            .ifPresent(mark -> notes.failed("topic '" + name + "' remains unfinished: a restore with "
+                                    + mark.options() + " started it, and this backup does not contain it")));
         }
         return unfinished;
     }
@@ -82,9 +82,9 @@ final class RestoredTopics {
             if (settings == null || mark.equals(Optional.of(topic.mark()))) {
                 unfinished.add(topic);
             } else if (mark.isPresent()) {
-                throw new CommandFailedException("topic '" + topic.name() + "' is the unfinished copy of "
-                        + mark.get().topic() + " by a restore with "
-                        + mark.get().options() + "; run that again, or delete the topic");
+                throw new CommandFailedException("topic '" + topic.name() + "' is an unfinished restore of "
+                        + mark.get().topic() + " that was started with "
+                        + mark.get().options() + "; run that restore again, or delete the topic");
             } else if (kept == null || !kept.metadata().equals(topic.mark().toString())) {
                 if (follows.isEmpty() && isEmptyRegistry(topic)) {
                     unfinished.add(topic);
@@ -94,11 +94,11 @@ final class RestoredTopics {
             }
         }
         if (!taken.isEmpty()) {
-            throw new CommandFailedException("the cluster has " + Counts.thing(taken.size(), "topic") + " "
-                    + Notes.named(taken) + " already; "
-                    + (request.isWholeCluster()
-                            ? "restore into an empty cluster, or name the missing topics with --topic"
-                            : "choose another name with --as, or delete what is there"));
+            throw new CommandFailedException(
+                    "the cluster already has " + Counts.thing(taken.size(), "topic") + " " + Notes.named(taken) + "; "
+                            + (request.isWholeCluster()
+                                    ? "restore into an empty cluster, or specify the missing topics with --topic"
+                                    : "choose another name with --as, or delete the existing topic"));
         }
         return unfinished;
     }
@@ -138,8 +138,8 @@ final class RestoredTopics {
                 .filter(topic -> topic.stored().entry().replicationFactor() > nodes)
                 .toList());
         if (!fewer.isEmpty() && request.replicationFactor().isEmpty()) {
-            notes.add("the cluster has " + Counts.of(nodes, "node") + ", so there are fewer replicas than before of "
-                    + Notes.named(fewer));
+            notes.add("the cluster has only " + Counts.of(nodes, "node")
+                    + ", so these topics get fewer replicas than they had: " + Notes.named(fewer));
         }
         List<String> tiered = names(topics.stream()
                 .filter(topic -> Boolean.parseBoolean(
@@ -147,8 +147,8 @@ final class RestoredTopics {
                 .toList());
         boolean canTier = getsStore || hasStore();
         if (!canTier && !tiered.isEmpty()) {
-            notes.add("the cluster has no storage.url, so all records go to its disks, untiered, of "
-                    + Notes.named(tiered));
+            notes.add("the cluster has no storage.url, so these topics are not tiered and all their records"
+                    + " are stored on its disks: " + Notes.named(tiered));
         }
         return canTier;
     }
@@ -216,8 +216,8 @@ final class RestoredTopics {
             }
             if (System.nanoTime() - begunNs > target.lag().topics().toNanos()) {
                 throw new CommandFailedException(Counts.thing(gone.size(), "topic") + " " + Notes.named(gone)
-                        + " was deleted during the restore. If a client has created it anew, stop the client and delete the"
-                        + " topic before you run this command again");
+                        + " was deleted during the restore. If a client has created it again, stop the"
+                        + " client and delete the topic before you run this command again");
             }
             Pause.ofMillis(100);
         }
@@ -280,7 +280,7 @@ final class RestoredTopics {
                 if (!e.isCausedBy(PolicyViolationException.class)) {
                     throw e;
                 }
-                notes.add(topic.name() + " starts at offset 0, since its cleanup.policy allows no trimming");
+                notes.add(topic.name() + " starts at offset 0, since its cleanup.policy does not allow trimming");
             }
         }
     }
@@ -306,7 +306,7 @@ final class RestoredTopics {
             target.ask(admin -> admin.deleteConsumerGroups(List.of(MARKS_GROUP)).all());
         } catch (CommandFailedException e) {
             if (!e.isCausedBy(GroupIdNotFoundException.class)) {
-                notes.add("group " + MARKS_GROUP + " is left over, and may be deleted: " + e.getMessage());
+                notes.add("group " + MARKS_GROUP + " was left behind and can be deleted: " + e.getMessage());
             }
         }
     }

@@ -34,8 +34,8 @@ final class RetentionWarnings {
             }
         }
         if (!expiring.isEmpty()) {
-            notes.add("warning: retention.ms deletes the older records at once in " + Notes.named(expiring)
-                    + "; --config retention.ms=-1 keeps them");
+            notes.add("warning: retention.ms will immediately delete the older records of " + Notes.named(expiring)
+                    + "; use --config retention.ms=-1 to keep them");
         }
         if (!compacted.isEmpty()) {
             notes.add("warning: compaction may have removed values that were replaced after that time in "

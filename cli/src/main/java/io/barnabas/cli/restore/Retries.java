@@ -31,7 +31,7 @@ final class Retries implements BackupStore.Retry {
         if (failingFor.compareTo(SILENCE) > 0
                 && System.nanoTime() - last > REPORT_NS
                 && reportedNs.compareAndSet(last, System.nanoTime())) {
-            notes.progress("trying again: " + cause);
+            notes.progress("retrying: " + cause);
         }
         Pause.ofMillis(Math.clamp(failingFor.toMillis() / 2, 50, 2_000));
         return true;

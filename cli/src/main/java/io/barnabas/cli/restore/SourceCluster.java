@@ -31,7 +31,7 @@ final class SourceCluster {
         List<StoredCluster> all = store.clusters();
         if (all.isEmpty()) {
             throw new CommandFailedException(
-                    "there is no backup at " + url + "; name the storage.url of the cluster that wrote it");
+                    "there is no backup at " + url + "; specify the storage.url of the cluster that wrote it");
         }
         Optional<String> chosen = request.storageId().map(id -> id.replaceFirst("/$", ""));
         if (chosen.isEmpty()) {
@@ -89,7 +89,7 @@ final class SourceCluster {
                 request.isWholeCluster());
         chosen.ifPresent(complete::remove);
         if (chosen.isPresent() && !request.isWholeCluster() && !complete.isEmpty()) {
-            notes.add("the backup of " + chosen.get() + " is taken; other clusters have backups of that name too: "
+            notes.add("using the backup of " + chosen.get() + "; other clusters also have backups with that name: "
                     + Notes.named(complete.stream().map(id -> "--cluster " + id).toList()));
         }
         return chosen;

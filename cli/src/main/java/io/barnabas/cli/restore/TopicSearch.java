@@ -40,8 +40,8 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
     }
 
     private void skipped(String why) {
-        notes.failed(
-                why + ", so another metadata backup is taken, whose topics, settings and positions may be out of date");
+        notes.failed(why
+                + ", so another metadata backup is used; its topics, settings and group offsets may be out of date");
     }
 
     /** Returns the metadata backup from which a whole cluster is restored. */
@@ -50,18 +50,18 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
         MetadataBackup backup = source.backupAt(untilMs, this::skipped)
                 .orElseThrow(() -> new CommandFailedException(
                         !all.isEmpty() && all.getFirst().timeMs() > untilMs
-                                ? "the oldest metadata backup is of "
+                                ? "the oldest metadata backup is from "
                                         + Notes.time(all.getFirst().timeMs())
-                                        + "; --topic can cut single topics at an earlier time"
-                                : source.id() + " has no intact metadata backup; --topic restores single topics"
-                                        + " without one"));
+                                        + "; use --topic to restore individual topics as of an earlier time"
+                                : source.id() + " has no intact metadata backup; use --topic to restore individual"
+                                        + " topics without one"));
         if (isUnfinishedCluster(source, backup)) {
             RestoreMark mark = StoredTopic.markOf(
                             backup.all(BackupEntry.Topic.class).getFirst())
                     .orElseThrow();
-            throw new CommandFailedException(source.id()
-                    + " is the backup of a restore that was not finished, and lacks"
-                    + " records; restore the original with " + mark.options() + ", or single topics with --topic");
+            throw new CommandFailedException(
+                    source.id() + " is the backup of an unfinished restore and is missing records; restore the original"
+                            + " with " + mark.options() + ", or individual topics with --topic");
         }
         return backup;
     }
@@ -78,11 +78,9 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
                 continue;
             }
             if (topics.stream().anyMatch(topic -> topic.entry().name().equals(name))) {
-                notes.failed(
-                        "the store has records of " + name + " that are newer than the last metadata backup and are not"
-                                + " restored: the topic was created anew, or became tiered. Restore them with "
-                                + option(directory)
-                                + " --as NEW");
+                notes.failed("the remote storage has records of " + name
+                        + " that are newer than the last metadata backup and are not restored: the topic was"
+                        + " re-created or became tiered. Restore them with " + option(directory) + " --as NEW");
             } else {
                 undescribed(name);
                 topics.add(later);
@@ -127,12 +125,13 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
                     + "' are lost or purged: the metadata backup has"
                     + " the topic" + (offsets > 0 ? " with " + offsets + " offsets" : "") + ", but " + source.id() + "/"
                     + lost.get().directory() + " has no objects. If the store is a copy, complete it"
-                    + (all.isEmpty() ? "" : ". Other topics had the name: " + choices(all)));
+                    + (all.isEmpty() ? "" : ". Other topics have had this name: " + choices(all)));
         }
         if (all.isEmpty()) {
             List<String> names = source.topicNames();
             throw new CommandFailedException(source.id() + " has no records of a topic '" + name
-                    + "': it was not tiered, or was purged. It has " + (names.isEmpty() ? "none" : Notes.named(names)));
+                    + "': it was not tiered, or was purged. Available topics: "
+                    + (names.isEmpty() ? "none" : Notes.named(names)));
         }
         List<String> matching = all.stream()
                 .filter(directory -> directory.startsWith(StorageLayout.TOPICS + wanted))
@@ -143,7 +142,7 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
         StoredTopic topic = source.topic(matching, untilMs, TopicSearch::isUnfinishedCopy, this::skipped);
         if (!hasId && topic.unfinishedRestore().isPresent()) {
             throw new CommandFailedException(unfinished(topic) + "; "
-                    + option(topic.entry().directory()) + " restores the part that the copy has");
+                    + option(topic.entry().directory()) + " restores the records that it contains");
         }
         noteUnfinished(topic);
         if (topic.backup().isEmpty()) {
@@ -151,8 +150,8 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
         }
         topic.backup()
                 .filter(backup -> backup.name().timeMs() > untilMs)
-                .ifPresent(later -> notes.add("no metadata backup up to " + Notes.time(untilMs) + " has " + name
-                        + ", so its settings and groups are those of "
+                .ifPresent(later -> notes.add("no metadata backup up to " + Notes.time(untilMs) + " contains " + name
+                        + ", so its settings and groups are taken from the backup of "
                         + Notes.time(later.name().timeMs())));
         if (matching.size() > 1) {
             notes.add("there are other backups with the name " + name + ": "
@@ -189,8 +188,7 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
     private String unfinished(StoredTopic topic) {
         RestoreMark mark = topic.unfinishedRestore().orElseThrow();
         return "topic '" + topic.entry().name() + "' in " + source.id()
-                + " is the copy of a restore that was not finished, and"
-                + " may lack records. The original is restored with " + mark.options()
+                + " is an unfinished restore and may be missing records. Restore the original with " + mark.options()
                 + (mark.topic().startsWith(StorageLayout.TOPICS) ? " " + option(mark.topic()) : "");
     }
 

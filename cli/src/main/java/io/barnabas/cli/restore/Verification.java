@@ -116,7 +116,7 @@ final class Verification {
                         one -> one.property().equals(Description.START)
                                 && untrimmable.contains(one.item())
                                 && !one.isGreaterInResult(),
-                        "its cleanup.policy allows no trimming")
+                        "its cleanup.policy does not allow trimming")
                 .expecting(
                         one -> isGreater(one, Description.END, open)
                                 || (openPositions.contains(one.property()) && one.isGreaterInResult()),
@@ -171,7 +171,7 @@ final class Verification {
         long offsets = partitions.values().stream()
                 .mapToLong(partition -> partition.offsets() * (records.isRead(partition.id()) ? 1 : 2))
                 .sum();
-        ReadProgress read = new ReadProgress(notes.progress(), "Comparing the copy with the backup", offsets);
+        ReadProgress read = new ReadProgress(notes.progress(), "Comparing the restored data with the backup", offsets);
         MovingStarts.read(List.copyOf(partitions.keySet()), ids -> starts(ids, result), starts -> {
             Map<Plan.Partition, RecordTally.Range> ranges = new HashMap<>();
             starts.forEach((id, start) -> {
@@ -233,7 +233,7 @@ final class Verification {
                 differences.addAll(Comparison.of(source, result).differences());
             } catch (CommandFailedException e) {
                 Retries.rethrowUnlessRefusal(e);
-                notes.failed("the positions of groups cannot be compared: " + Causes.message(e));
+                notes.failed("the group offsets cannot be compared: " + Causes.message(e));
             }
         });
         return differences;

@@ -110,7 +110,7 @@ public record JoinToken(String clusterId, String authority, String identity) {
     public static JoinToken decode(String token) {
         String stripped = token.strip();
         if (!stripped.startsWith(KIND)) {
-            throw new IllegalArgumentException("this is no join token: one begins with " + KIND);
+            throw new IllegalArgumentException("this is not a valid join token; a token starts with " + KIND);
         }
         Inflater inflater = new Inflater();
         try {
@@ -124,10 +124,10 @@ public record JoinToken(String clusterId, String authority, String identity) {
                         parts.getProperty("cluster"), parts.getProperty("authority"), parts.getProperty("identity"));
             }
         } catch (DataFormatException | IOException | IllegalArgumentException e) {
-            throw new IllegalArgumentException("a part of the join token is missing: copy the whole of it", e);
+            throw new IllegalArgumentException("the join token is incomplete; copy the whole token", e);
         } finally {
             inflater.end();
         }
-        throw new IllegalArgumentException("a part of the join token is missing: copy the whole of it");
+        throw new IllegalArgumentException("the join token is incomplete; copy the whole token");
     }
 }

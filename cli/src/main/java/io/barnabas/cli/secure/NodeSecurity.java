@@ -163,8 +163,9 @@ public final class NodeSecurity {
 
     private Authority readAuthority() throws IOException {
         if (!Files.exists(authorityKey())) {
-            throw new IOException(authorityKey()
-                    + " is missing: certificates are made on the node that was formatted with" + " --secure first");
+            throw new IOException(
+                    authorityKey() + " is missing: certificates can be issued only on the first node that was formatted"
+                            + " with --secure");
         }
         return Authority.read(authority(), authorityKey());
     }

@@ -76,16 +76,16 @@ public final class ClusterClient implements ClusterAccess {
     @Option(
             names = "--bootstrap-server",
             paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
-            description = "Nodes to ask first (default: those in --client-config, else $BARNABAS_BOOTSTRAP, else"
-                    + " 127.0.0.1:9092).")
+            description = "The nodes to connect to first (default: the nodes in --client-config, otherwise"
+                    + " $BARNABAS_BOOTSTRAP, otherwise 127.0.0.1:9092).")
     private @Nullable String bootstrap;
 
     @Option(
             names = "--client-config",
             paramLabel = "FILE",
-            description =
-                    "How to log in, as for Kafka's own tools (default: the file that was written when the cluster was"
-                            + " made secure on this machine, if it was).")
+            description = "A properties file with TLS and authentication settings, as for Kafka's tools"
+                    + " (default: the file that was written when the cluster was secured on this machine, if"
+                    + " there is one).")
     private @Nullable Path clientConfig;
 
     /** Whether the cluster should be up, so that a closed port is an answer. */
@@ -164,8 +164,8 @@ public final class ClusterClient implements ClusterAccess {
         Map<String, Object> settings = read(file);
         Object mechanism = settings.getOrDefault(SaslConfigs.SASL_MECHANISM, SaslConfigs.DEFAULT_SASL_MECHANISM);
         if (!MECHANISMS.contains(mechanism.toString().strip())) {
-            throw new CommandFailedException(file + ": " + SaslConfigs.SASL_MECHANISM + "=" + mechanism + " is none of "
-                    + String.join(", ", MECHANISMS));
+            throw new CommandFailedException(file + ": " + SaslConfigs.SASL_MECHANISM + "=" + mechanism
+                    + " is not supported; expected one of " + String.join(", ", MECHANISMS));
         }
         return settings;
     }
@@ -186,7 +186,7 @@ public final class ClusterClient implements ClusterAccess {
         Object file = login().get("ssl.truststore.location");
         if (file == null) {
             throw new CommandFailedException(
-                    "this cluster is not secure, or its client.properties name no certificates");
+                    "this cluster is not secure, or its client.properties does not specify any certificates");
         }
         return Path.of(file.toString());
     }
@@ -287,7 +287,9 @@ public final class ClusterClient implements ClusterAccess {
             }
             throw new CommandFailedException(
                     "cannot connect to " + bootstrap()
-                            + loginFile().map(file -> " as " + file + " says").orElse("") + ": " + Failures.line(cause),
+                            + loginFile()
+                                    .map(file -> " with the settings in " + file)
+                                    .orElse("") + ": " + Failures.line(cause),
                     e);
         }
     }
@@ -334,8 +336,8 @@ public final class ClusterClient implements ClusterAccess {
         List<Node> down = unreachable(get(admin.describeCluster().nodes()));
         return down.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "cannot connect to " + places(down) + ", so this may be out of date; see 'barnabas status'");
+                : Optional.of("cannot connect to " + places(down)
+                        + ", so this output may be out of date; run 'barnabas status'");
     }
 
     /** Whether an address accepts connections. One that is slow to accept may be busy, and counts. */
@@ -446,7 +448,7 @@ public final class ClusterClient implements ClusterAccess {
         } catch (CommandFailedException e) {
             if (e.isCausedBy(UnknownTopicOrPartitionException.class)) {
                 throw new CommandFailedException(
-                        "there is no topic '" + name + "'; 'barnabas topic list' shows all", e);
+                        "there is no topic '" + name + "'; 'barnabas topic list' lists the topics", e);
             }
             throw e;
         }
@@ -532,15 +534,15 @@ public final class ClusterClient implements ClusterAccess {
             return refused(cause);
         }
         return new CommandFailedException(
-                "no answer in time from " + bootstrap()
+                "the request to " + bootstrap() + " timed out"
                         + (refusing.isEmpty()
-                                ? ": the cluster is busy, or lacks a majority of its nodes"
-                                : ", where no node runs at "
+                                ? ": the cluster is busy, or a majority of its nodes is down"
+                                : ", and no node is running at "
                                         + refusing.stream()
                                                 .map(address -> address.getHostString() + ":" + address.getPort())
                                                 .collect(Collectors.joining(" and "))
-                                        + ": the cluster lacks a majority of its nodes, or is busy")
-                        + ". The request may still be carried out",
+                                        + ": a majority of the nodes is down, or the cluster is busy")
+                        + ". It may still be carried out",
                 cause);
     }
 
@@ -548,13 +550,13 @@ public final class ClusterClient implements ClusterAccess {
         if (hasAnswered) {
             return new CommandFailedException(
                     "the cluster at " + bootstrap()
-                            + " has stopped answering; start its nodes, and run the command again",
+                            + " has stopped responding; start its nodes, and run the command again",
                     cause);
         }
         return new CommandFailedException(
                 "no cluster answers at " + bootstrap()
-                        + "; start one with 'barnabas quorum bootstrap --local 3 --dir DIR'"
-                        + " or name yours with --bootstrap-server",
+                        + "; start one with 'barnabas quorum bootstrap --local 3 --dir DIR' or specify your cluster"
+                        + " with --bootstrap-server",
                 cause);
     }
 }

@@ -38,10 +38,10 @@ public final class Confirmation {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    @Option(names = "--dry-run", description = "Make the same checks, show what would happen, and change nothing.")
+    @Option(names = "--dry-run", description = "Run the checks and show what would happen, but change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Do not ask.")
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
     private final List<Supplier<?>> watched = new ArrayList<>();
@@ -169,7 +169,8 @@ public final class Confirmation {
         }
         if (!watchedStates().equals(states)) {
             throw new CommandFailedException(
-                    "nothing was changed: the cluster has changed since the question was asked; run the command again");
+                    "nothing was changed: the cluster has changed since the confirmation prompt was shown;"
+                            + " run the command again");
         }
     }
 
@@ -195,7 +196,8 @@ public final class Confirmation {
                         .map(Controls::shown)
                         .forEach(command.commandLine().getErr()::println);
             }
-            throw new CommandFailedException("nothing was changed: there is no terminal to ask on; --yes confirms it");
+            throw new CommandFailedException(
+                    "nothing was changed: there is no terminal to ask for confirmation; add --yes to" + " confirm");
         }
     }
 

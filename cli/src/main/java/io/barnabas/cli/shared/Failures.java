@@ -42,31 +42,32 @@ public final class Failures {
             return Causes.message(cause);
         }
         if (cause instanceof TimeoutException) {
-            return "no answer in time: " + cause.getMessage()
-                    + " Does the cluster run, and does --bootstrap-server name it?";
+            return "the request timed out: " + cause.getMessage()
+                    + " Check that the cluster is running and that --bootstrap-server is correct.";
         }
         if (cause instanceof UnknownTopicOrPartitionException) {
-            return "there is no such topic or partition; 'barnabas topic list' shows all";
+            return "there is no such topic or partition; 'barnabas topic list' lists the topics";
         }
         if (cause instanceof SslAuthenticationException) {
             Throwable reason = Causes.root(cause);
             if (reason instanceof CertificateExpiredException) {
                 return "no TLS connection: the node's certificate has expired (" + reason.getMessage()
-                        + "). If 'barnabas quorum format --secure' made it, 'barnabas quorum renew-certificate' on the"
-                        + " node's machine makes another";
+                        + "). If 'barnabas quorum format --secure' created it, renew it with 'barnabas"
+                        + " quorum renew-certificate' on the node's machine";
             }
             return "no TLS connection: " + reason.getMessage()
-                    + "; ssl.truststore.location in the client's file has to name the cluster's certificate";
+                    + "; ssl.truststore.location in the client configuration must point to the cluster's"
+                    + " CA certificate";
         }
         // The messages of the next two are no more than the path.
         if (cause instanceof NoSuchFileException missing) {
             return "there is no file " + missing.getFile();
         }
         if (cause instanceof AccessDeniedException denied) {
-            return "no permission for " + denied.getFile();
+            return "permission denied for " + denied.getFile();
         }
         if (cause instanceof CharacterCodingException) {
-            return "it is no text, or in another encoding: save it as UTF-8";
+            return "the file is not UTF-8 text; save it as UTF-8";
         }
         if (cause instanceof JsonProcessingException json) {
             // Its message quotes the input, or says over several lines that it does not.

@@ -33,8 +33,8 @@ public sealed interface From {
     /** The first record at or after a time that lies this long before now. */
     record Ago(Duration duration) implements From {}
 
-    String FORMS = "beginning, end, an offset, a time like '2026-11-21 10:00' (UTC), 2026-11-21T10:00+01:00, 10:00,"
-            + " yesterday or @EPOCH_MS, or -10m (s, m, h, d)";
+    String FORMS = "beginning, end, an offset, a time such as '2026-11-21 10:00' (UTC), 2026-11-21T10:00+01:00,"
+            + " 10:00, yesterday or @EPOCH_MS, or a relative time such as -10m (s, m, h, d)";
 
     static From parse(String text) {
         // "earliest" and "latest" are Kafka's words.
@@ -47,7 +47,7 @@ public sealed interface From {
         try {
             return offsetOrTime(text);
         } catch (DateTimeException | IllegalArgumentException e) {
-            throw new TypeConversionException("'" + text + "' is none of: " + FORMS + reason(e));
+            throw new TypeConversionException("'" + text + "' is not a valid position; expected " + FORMS + reason(e));
         }
     }
 
@@ -91,8 +91,9 @@ public sealed interface From {
             } catch (DateTimeException | IllegalArgumentException e) {
                 reason = reason(e);
             }
-            throw new TypeConversionException("'" + text + "' is no time such as '2026-11-21 10:00' (UTC),"
-                    + " 2026-11-21T10:00+01:00, 10:00, yesterday or @EPOCH_MS" + reason);
+            throw new TypeConversionException(
+                    "'" + text + "' is not a valid time; expected a value such as '2026-11-21 10:00' (UTC),"
+                            + " 2026-11-21T10:00+01:00, 10:00, yesterday or @EPOCH_MS" + reason);
         }
     }
 

@@ -34,9 +34,9 @@ final class ListenerProbe {
 
     private static Optional<String> answer(Socket socket, InetSocketAddress address) throws IOException {
         String port = address.getHostString() + ":" + address.getPort();
-        String tls =
-                port + " speaks TLS, this command does not: name a file with 'security.protocol=SASL_SSL' (or SSL) by"
-                        + " --client-config; 'barnabas user add NAME --save FILE' writes one";
+        String tls = port + " requires TLS, but this command is not configured for it. Use --client-config with a file"
+                + " that sets 'security.protocol=SASL_SSL' (or SSL); 'barnabas user add NAME --save FILE'"
+                + " writes such a file";
         try (SSLSocket secure = (SSLSocket) ((SSLSocketFactory) SSLSocketFactory.getDefault())
                 .createSocket(socket, address.getHostString(), address.getPort(), false)) {
             secure.startHandshake();
@@ -46,7 +46,7 @@ final class ListenerProbe {
             // reasons.
             return e.getCause() instanceof EOFException ? Optional.empty() : Optional.of(tls);
         } catch (SSLException e) {
-            return Optional.of(port + " does not speak Kafka's protocol; is it the port of the console?");
+            return Optional.of(port + " does not speak the Kafka protocol; check that it is not the console port");
         }
     }
 }

@@ -36,7 +36,10 @@ public final class Output {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    @Option(names = OPTION, defaultValue = "table", description = "table or json (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = OPTION,
+            defaultValue = "table",
+            description = "The output format: table or json (default: ${DEFAULT-VALUE}).")
     private Format format;
 
     public Format format() {

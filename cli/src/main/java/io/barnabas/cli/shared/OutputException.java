@@ -22,7 +22,7 @@ public final class OutputException extends RuntimeException {
     }
 
     static OutputException readerGone(@Nullable Throwable cause) {
-        return new OutputException("the reader of the output has closed it", cause, true);
+        return new OutputException("the output was closed by its reader", cause, true);
     }
 
     static OutputException failed(Throwable cause) {

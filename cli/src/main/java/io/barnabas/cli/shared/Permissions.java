@@ -104,7 +104,7 @@ public final class Permissions {
     private static void require(AclOperation operation, @Nullable Set<AclOperation> allowed, String action) {
         if (allowed != null && !allowed.contains(operation)) {
             throw new CommandFailedException(
-                    "this user may not " + action + "; 'barnabas acl list' shows the access rules");
+                    "this user is not authorized to " + action + "; 'barnabas acl list' shows the ACLs");
         }
     }
 }

@@ -36,7 +36,7 @@ public record ProgressWait(Duration limit, Consumer<String> tell) {
             }
             if (waited.minus(told).compareTo(SILENCE) > 0 && waited.minus(told).compareTo(told.dividedBy(4)) > 0) {
                 told = waited;
-                tell.accept("after " + waited.toSeconds() + " s still waiting for " + what.get());
+                tell.accept("still waiting for " + what.get() + " after " + waited.toSeconds() + " s");
             }
             Pause.ofMillis(POLL_MS);
         }
@@ -51,7 +51,7 @@ public record ProgressWait(Duration limit, Consumer<String> tell) {
      */
     public void require(String what, BooleanSupplier condition) {
         if (!await(condition, () -> what)) {
-            throw new CommandFailedException("waited " + limit.toSeconds() + " s in vain for " + what);
+            throw new CommandFailedException("timed out after " + limit.toSeconds() + " s waiting for " + what);
         }
     }
 }

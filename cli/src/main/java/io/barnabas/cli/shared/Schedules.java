@@ -36,16 +36,17 @@ public record Schedules(ClusterClient cluster, Admin admin) {
             // Kafka's own message does not name the topic.
             throw e.isCausedBy(AuthorizationException.class)
                     ? new CommandFailedException(
-                            "authorization failed: this user may not describe topic '" + topic + "'", e)
+                            "authorization failed: this user is not authorized to describe topic '" + topic + "'", e)
                     : e;
         }
         String name = ScheduleNames.nameFor(topic);
         if (!cluster.get(admin.listTopics().names()).contains(name)
                 || !setting(name, TopicConfigs.DELAY_SCHEDULE).orElse(true)) {
             throw new CommandFailedException(targetOf(topic)
-                    .map(target -> "'" + topic + "' is a schedule topic; name its topic, '" + target + "'")
-                    .orElseGet(() -> "topic '" + topic + "' has no delayed delivery; 'barnabas config set topic:"
-                            + topic + " delay.enable=true' switches it on"));
+                    .map(target -> "'" + topic + "' is a schedule topic; specify the topic that it belongs to, '"
+                            + target + "'")
+                    .orElseGet(() -> "delayed delivery is not enabled for topic '" + topic
+                            + "'; enable it with 'barnabas config set topic:" + topic + " delay.enable=true'"));
         }
         return name;
     }

@@ -62,11 +62,10 @@ final class Foreground {
             out.println("Ports:   " + own.ports());
         }
         if (all.isSecure()) {
-            out.println(
-                    all.login()
-                            .map(file -> "User admin: " + file)
-                            .orElse(
-                                    "Commands log in with --client-config FILE; 'barnabas user add --save' writes such a file"));
+            out.println(all.login()
+                    .map(file -> "User admin: " + file)
+                    .orElse("Commands authenticate with --client-config FILE; 'barnabas user add"
+                            + " --save' writes such a file"));
         }
         own.portWarnings().forEach(warning -> out.println("warning: " + warning));
         out.println("Data:    " + directory.toAbsolutePath());
@@ -75,14 +74,14 @@ final class Foreground {
         all.commands("echo hello | barnabas produce greetings", "barnabas partition tail greetings --from beginning")
                 .forEach(line -> out.println("  " + line));
         out.println();
-        out.println("Ctrl-C stops it.");
+        out.println("Press Ctrl-C to stop.");
         out.flush();
     }
 
     private void stop() {
         new LocalCluster(directory, List.copyOf(nodes)).stop();
         out.println();
-        out.println("Stopped. The same command goes on with the data in " + directory + ".");
+        out.println("Stopped. Run the same command to start again with the data in " + directory + ".");
         out.flush();
     }
 
@@ -105,11 +104,11 @@ final class Foreground {
     }
 
     private void ended(LocalNode node, boolean wasLast) {
-        String what = "node " + node.id() + " has ended; " + node.log() + " says why";
+        String what = "node " + node.id() + " has exited; see " + node.log() + " for the cause";
         if (wasLast) {
             throw new CommandFailedException(what);
         }
-        out.println(what + ". The others go on. To start it again:");
+        out.println(what + ". The other nodes keep running. To start the node again:");
         out.println("  " + Program.line("barnabas node start --config " + Program.quoted(node.settings())));
         out.flush();
     }

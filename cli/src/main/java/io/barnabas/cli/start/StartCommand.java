@@ -37,9 +37,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "start",
         description = {
-            "Start a node, with nothing to write or to prepare. Ctrl-C stops it; the same command goes on with the same data.",
-            "With --join the node is added to a cluster that runs, and gets a free id and free ports.",
-            "For a cluster that stays when you leave there is 'barnabas quorum bootstrap'."
+            "Start a node in the foreground without a settings file or any preparation.",
+            "Press Ctrl-C to stop the node, and run the same command to start it again with the same data."
+                    + " With --join, the node is added to a running cluster and gets a free id and free ports.",
+            "To run a local cluster in the background, use 'barnabas quorum bootstrap'."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -67,14 +68,15 @@ public final class StartCommand implements Runnable {
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "1",
-            description = "1 to 9 (default: ${DEFAULT-VALUE}, or what is in DIR). A smaller cluster in DIR grows to N.")
+            description = "The number of nodes, 1 to 9 (default: ${DEFAULT-VALUE}, or the number in DIR). A"
+                    + " smaller cluster in DIR grows to N nodes.")
     private int count;
 
     @Option(
             names = "--join",
             paramLabel = "HOST:PORT",
-            description = "Add a node to the cluster that serves clients there. If DIR has a stopped node that joined"
-                    + " earlier, start that one instead.")
+            description = "Add a node to the cluster with this client address. If DIR contains a stopped node"
+                    + " that joined earlier, that node is started instead.")
     private @Nullable String join;
 
     @Mixin
@@ -84,41 +86,48 @@ public final class StartCommand implements Runnable {
             names = "--dir",
             paramLabel = "DIR",
             defaultValue = "barnabas-data",
-            description = "Where everything is kept, with a directory for each node (default: ${DEFAULT-VALUE}).")
+            description = "The directory for data, settings and logs, with one subdirectory per node (default:"
+                    + " ${DEFAULT-VALUE}).")
     private Path directory;
 
     @Option(
             names = "--host",
             paramLabel = "HOST",
-            description =
-                    "The name or address of this machine to serve on (default: what the data in DIR had, the host of"
-                            + " the join token, or 127.0.0.1, which only this machine reaches).")
+            description = "The host name or address to listen on (default: the host used before in DIR,"
+                    + " otherwise the host in the join token, otherwise 127.0.0.1, which only this machine"
+                    + " can reach).")
     private @Nullable String host;
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description =
-                    "Client port of the first node, the others follow (default: 9092, or what the data in DIR had;"
-                            + " with --join a free one).")
+            description = "The client port of the first node; the other nodes use the following ports (default:"
+                    + " 9092, or the port used before in DIR; with --join, a free port).")
     private @Nullable Integer port;
 
-    @Option(names = "--rack", paramLabel = "NAME", description = "Rack or zone; replicas are spread over racks.")
+    @Option(
+            names = "--rack",
+            paramLabel = "NAME",
+            description = "The rack or zone of the node. Replicas are spread across racks.")
     private @Nullable String rack;
 
-    @Option(names = "--secure", description = "Give a new cluster TLS, logins and ACLs; the user admin is created.")
+    @Option(
+            names = "--secure",
+            description = "Enable TLS, authentication and ACLs for a new cluster, and create the user admin.")
     private boolean secure;
 
     @Option(
             names = "--insecure",
-            description = "Serve on --host without TLS and logins: every machine that reaches it may do everything.")
+            description = "Listen on --host without TLS or authentication. Every machine that can reach the node"
+                    + " has full access.")
     private boolean insecure;
 
     @Option(
             names = "--wait",
             paramLabel = "TIME",
             converter = Durations.Converter.class,
-            description = "Give up when they do not serve after this time, such as 5m (default: wait while they live).")
+            description = "Fail if the nodes are not ready within this time, such as 5m (default: wait as long"
+                    + " as they are running).")
     private Duration timeout = ChronoUnit.FOREVER.getDuration();
 
     @Override
@@ -144,16 +153,17 @@ public final class StartCommand implements Runnable {
 
     private void checkOptions() {
         if (count < 1 || count > LocalCluster.MOST_NODES) {
-            throw usage("--nodes takes 1 to " + LocalCluster.MOST_NODES + ", not " + count);
+            throw usage("--nodes must be between 1 and " + LocalCluster.MOST_NODES + ", not " + count);
         }
         if (port != null && (port < 1 || port > LAST_PORT - count + 1)) {
-            throw usage("--port takes 1 to " + (LAST_PORT - count + 1) + ", not " + port);
+            throw usage("--port must be between 1 and " + (LAST_PORT - count + 1) + ", not " + port);
         }
         if (secure && insecure) {
             throw usage("give either --secure or --insecure");
         }
         if (join != null && (isGiven("--nodes") || secure)) {
-            throw usage("--join adds one node, with the security that the cluster has: leave out --nodes and --secure");
+            throw usage("--join adds one node and uses the security settings of the cluster; omit --nodes and"
+                    + " --secure");
         }
         if ((host != null && host.isBlank()) || (rack != null && rack.isBlank())) {
             throw usage("--host and --rack cannot be empty");
@@ -204,8 +214,9 @@ public final class StartCommand implements Runnable {
         site.requireUsable(secure);
         int first = port == null ? LocalCluster.USUAL_PORT : port;
         if (!FreePorts.all(site.host(), first, count)) {
-            throw new CommandFailedException("port " + first + (count > 1 ? " or one of the next is" : " is")
-                    + " taken; choose another with --port, or add a node to a cluster there with --join");
+            throw new CommandFailedException("port " + first + (count > 1 ? " or one of the following ports is" : " is")
+                    + " in use; choose another with --port, or add a node to the cluster on that port with"
+                    + " --join");
         }
         OrphanedNodes.check(directory, site, first, count, this::warn);
         return LocalCluster.createGrowing(directory, count, first, secure, site);
@@ -214,21 +225,21 @@ public final class StartCommand implements Runnable {
     private LocalCluster reopen(LocalCluster cluster) {
         int size = cluster.nodes().size();
         if (isGiven("--nodes") && count < size) {
-            throw new CommandFailedException(directory + " holds a cluster of " + Counts.of(size, "node")
-                    + ": leave --nodes out to start it, or choose another --dir. 'barnabas node decommission' removes"
-                    + " a node");
+            throw new CommandFailedException(directory + " contains a cluster of " + Counts.of(size, "node")
+                    + "; omit --nodes to start it, or choose another --dir. 'barnabas node decommission'"
+                    + " removes a node");
         }
         StartableNodes found = StartableNodes.of(cluster);
         LocalCluster usable = found.cluster();
         found.warnings().forEach(this::warn);
         if (usable.stoppedNodes().isEmpty() && count <= size) {
-            throw new CommandFailedException("the cluster in " + directory + " runs already at " + usable.bootstrap()
-                    + "; to add a node, use --join "
+            throw new CommandFailedException("the cluster in " + directory + " is already running at "
+                    + usable.bootstrap() + "; to add a node, use --join "
                     + usable.nodes().getFirst().address());
         }
         if (secure && !cluster.isSecure()) {
-            throw new CommandFailedException("the cluster in " + directory + " is not secure; see 'A cluster that has"
-                    + " data' in the manual's page on security, or choose another --dir");
+            throw new CommandFailedException("the cluster in " + directory
+                    + " is not secure; see docs/operate/secure-an-existing-cluster.md, or choose another" + " --dir");
         }
         // The options apply to all nodes, so that --port keeps naming the same one.
         return StartableNodes.of(withOptions(cluster)).cluster();
@@ -292,7 +303,7 @@ public final class StartCommand implements Runnable {
             HostPort through, Optional<JoinToken> token, Site site, OptionalInt clientPort, ReservedPorts reserved) {
         JoinTarget target = JoinTarget.at(through, token, CONTACT_TIMEOUT);
         LocalNode node = new NodeJoin(directory, target, token, site, clientPort).prepare(reserved, this::warn);
-        spec.commandLine().getOut().println("Node " + node.id() + " joins the cluster at " + through);
+        spec.commandLine().getOut().println("Node " + node.id() + " is joining the cluster at " + through);
         spec.commandLine().getOut().flush();
         return node;
     }

@@ -19,15 +19,15 @@ final class TokenOptions {
             paramLabel = "TOKEN",
             interactive = true,
             arity = "0..1",
-            prompt = "What 'barnabas quorum join-token' printed: ",
-            description = "For a new node of a secure cluster: what 'barnabas quorum join-token' printed. Without TOKEN"
-                    + " it is asked for, so that no list of processes shows it.")
+            prompt = "Join token (from 'barnabas quorum join-token'): ",
+            description = "The token from 'barnabas quorum join-token', for a new node of a secure cluster. Omit"
+                    + " the value to be prompted for it, which keeps it out of the process list.")
     private @Nullable String token;
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "The same from a file, which is read only while the node is new.")
+            description = "Read the join token from this file. The file is read only on the node's first start.")
     private @Nullable Path file;
 
     Optional<JoinToken> read() {

@@ -33,9 +33,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "status",
         description = {
-            "Say whether all is well, and if not what to do.",
-            "The exit code is 0 when every node answers, every partition can commit with all its replicas in sync, and the disks and"
-                    + " the remote storage work; else 1. A warning about the setup, such as a single voter, leaves it at 0."
+            "Check the health of the cluster, and show how to fix each problem.",
+            "The exit code is 0 when every node responds, every partition can commit with all its replicas"
+                    + " in sync, and the disks and the remote storage work. Otherwise it is 1. A warning about the"
+                    + " setup, such as a single voter, does not change the exit code."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas status", "  barnabas status --output json"})
@@ -86,7 +87,7 @@ public final class StatusCommand implements Callable<Integer> {
             ofClient.add(cannotConnect(
                     Finding.Kind.OTHER,
                     unexpected,
-                    "Check that it runs, and that clients can reach this address (advertised.listeners)"));
+                    "Check that the node is running, and that clients can reach this address (advertised.listeners)"));
         }
         ShownCertificates.complaints(cluster.settings(), nodes)
                 .forEach(complaint -> ofClient.add(Finding.of(Severity.OK, Finding.Kind.OTHER, complaint, "")));
@@ -101,8 +102,8 @@ public final class StatusCommand implements Callable<Integer> {
         Finding finding = cannotConnect(
                 Finding.Kind.NO_QUORUM,
                 unreachable,
-                "Start what is down: the cluster needs a majority of its nodes, and can tell no more without it. "
-                        + HealthRule.LOST_QUORUM_ADVICE);
+                "Start the nodes that are down. Without a majority of its nodes, the cluster cannot report"
+                        + " its health. " + HealthRule.LOST_QUORUM_ADVICE);
         return new Verdict(
                 Severity.ERROR,
                 new Verdict.Nodes(nodes.size(), nodes.size() - unreachable.size(), 0, unreachable.size()),
@@ -129,7 +130,7 @@ public final class StatusCommand implements Callable<Integer> {
             lines.add((verdict.status() == Severity.OK ? "All is well: " : "The cluster works, with warnings: ")
                     + Counts.of(verdict.nodes().total(), "node") + ", "
                     + Counts.of(verdict.partitions().total(), "partition")
-                    + ", each with its leader and all its copies");
+                    + ", each with a leader and all replicas in sync");
         }
         verdict.findings()
                 .forEach(finding ->

@@ -35,19 +35,17 @@ final class StorageSummary {
         }
         return sizes
                 + (totals.lagMs() == 0
-                        ? "nothing behind"
-                        : Sizes.inWords(totals.pendingBytes()) + " and "
-                                + Durations.inWords(Duration.ofSeconds(Math.ceilDiv(totals.lagMs(), 1_000)))
-                                + " behind");
+                        ? "no upload lag"
+                        : "upload lag " + Sizes.inWords(totals.pendingBytes()) + " and "
+                                + Durations.inWords(Duration.ofSeconds(Math.ceilDiv(totals.lagMs(), 1_000))));
     }
 
     private static String backup(Verdict.Storage storage, Instant now) {
         return Optional.ofNullable(storage.backupMs())
                 .map(atMs -> atMs == 0
-                        ? "; no metadata backup by this quorum leader yet"
-                        : "; metadata saved "
-                                + Durations.inWords(Duration.ofMillis(Math.max(0, now.toEpochMilli() - atMs)))
-                                + " ago")
+                        ? "; the current quorum leader has not backed up the metadata yet"
+                        : "; metadata backed up "
+                                + Durations.inWords(Duration.ofMillis(Math.max(0, now.toEpochMilli() - atMs))) + " ago")
                 .orElse("");
     }
 

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "top",
         description =
-                "Show nodes, the busiest topics and the groups that are furthest behind, again every two seconds.",
+                "Show the nodes, the busiest topics and the groups with the most lag, refreshed every two seconds.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas top", "  barnabas top --once --output json"})
 public final class TopCommand implements Runnable {
@@ -38,7 +38,7 @@ public final class TopCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Option(names = "--once", description = "Show it once, after two seconds.")
+    @Option(names = "--once", description = "Measure for two seconds, print the result once, and exit.")
     private boolean once;
 
     @Override

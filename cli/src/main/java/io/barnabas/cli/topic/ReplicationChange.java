@@ -54,7 +54,7 @@ public final class ReplicationChange {
                 ? List.of()
                 : List.of("This deletes replicas of " + Words.some(lowered) + " until each partition has "
                         + Words.count(factor, "replica") + ", so that "
-                        + (factor == 1 ? "one lost disk loses records." : "fewer nodes may fail."));
+                        + (factor == 1 ? "the loss of one disk loses records." : "fewer node failures are tolerated."));
     }
 
     private BalanceReport send(boolean dryRun) {
@@ -91,8 +91,8 @@ public final class ReplicationChange {
                     .filter(obstacle -> obstacle.blocks(Goal.REPLICATION_FACTOR))
                     .findFirst()
                     .ifPresent(block -> {
-                        throw new CommandFailedException(
-                                block.text() + ". The cluster keeps the request, and goes on when it can");
+                        throw new CommandFailedException(block.text()
+                                + ". The cluster keeps the request and continues automatically when this is resolved");
                     });
         }
         return open.isEmpty();

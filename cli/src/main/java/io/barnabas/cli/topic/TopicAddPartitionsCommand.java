@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 /** Adds partitions to a topic. */
 @Command(
         name = "add-partitions",
-        description = "Grow a topic. Keys may map to other partitions afterwards.",
+        description = "Add partitions to a topic, which may change the partition that a key maps to.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas topic add-partitions orders --total 12"})
 final class TopicAddPartitionsCommand implements Runnable {
@@ -29,7 +29,7 @@ final class TopicAddPartitionsCommand implements Runnable {
     @Parameters(paramLabel = "NAME", description = "The topic's name.")
     private String name;
 
-    @Option(names = "--total", paramLabel = "N", required = true, description = "How many partitions it shall have.")
+    @Option(names = "--total", paramLabel = "N", required = true, description = "The new total number of partitions.")
     private int total;
 
     @Override

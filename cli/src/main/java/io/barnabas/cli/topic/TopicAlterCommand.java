@@ -35,8 +35,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "alter",
         description = {
-            "Change the settings of topics, and the number of their partitions or replicas.",
-            "Partitions only become more, and keys may map to other ones afterwards."
+            "Change the settings, the number of partitions or the replication factor of topics.",
+            "The number of partitions can only increase. Keys may map to different partitions afterwards."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -65,19 +65,22 @@ final class TopicAlterCommand implements Runnable {
     @Parameters(
             paramLabel = "NAME",
             arity = "0..1",
-            description =
-                    "The topic's name. With --replication-factor also a pattern with * and ?, or a regular expression that begins with ^.")
+            description = "The topic's name. With --replication-factor, this can also be a pattern with * and ?,"
+                    + " or a regular expression that starts with ^.")
     private @Nullable String name;
 
-    @Option(names = "--all", description = "With --replication-factor: all topics.")
+    @Option(names = "--all", description = "With --replication-factor: change all topics.")
     private boolean all;
 
-    @Option(names = "--share-racks", description = "Accept a replication factor above the number of racks.")
+    @Option(
+            names = "--share-racks",
+            description = "Allow a replication factor that is greater than the number of racks.")
     private boolean sharesRacks;
 
     @Option(
             names = "--no-wait",
-            description = "Do not wait until the replication factor is reached; the cluster goes on.")
+            description =
+                    "Do not wait until the replication factor is reached. The change continues in the" + " background.")
     private boolean noWait;
 
     @ArgGroup(exclusive = false, multiplicity = "1")
@@ -86,19 +89,22 @@ final class TopicAlterCommand implements Runnable {
     /** The changes, of which at least one has to be given. */
     static final class Changes {
 
-        @Option(names = "--partitions", paramLabel = "N", description = "How many partitions it shall have.")
+        @Option(names = "--partitions", paramLabel = "N", description = "The new total number of partitions.")
         private @Nullable Integer partitions;
 
         @Option(
                 names = "--replication-factor",
                 paramLabel = "N",
-                description = "How many replicas each partition shall have.")
+                description = "The new number of replicas of each partition.")
         private @Nullable Integer replicationFactor;
 
-        @Option(names = "--config", paramLabel = "KEY=VALUE", description = "A setting to set; may be repeated.")
+        @Option(names = "--config", paramLabel = "KEY=VALUE", description = "Set a topic setting. May be repeated.")
         private Map<String, String> set = new HashMap<>();
 
-        @Option(names = "--unset", paramLabel = "KEY", description = "A setting to unset; may be repeated.")
+        @Option(
+                names = "--unset",
+                paramLabel = "KEY",
+                description = "Reset a topic setting to its default. May be repeated.")
         private List<String> unset = new ArrayList<>();
 
         private boolean hasSettings() {
@@ -119,13 +125,14 @@ final class TopicAlterCommand implements Runnable {
         if (all == (name != null)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    all ? "name a topic or give --all, not both" : "Missing required parameter: 'NAME'");
+                    all ? "specify either a topic or --all, not both" : "Missing required parameter: 'NAME'");
         }
         boolean changesOthers = changes.partitions != null || changes.hasSettings();
         if (changesOthers && (name == null || isPattern(name))) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "a pattern and --all go only with --replication-factor; name one topic for the other changes");
+                    "a pattern and --all can be used only with --replication-factor; specify a single"
+                            + " topic for other changes");
         }
         PrintWriter out = report.messages();
         try (Admin admin = cluster.admin()) {
@@ -172,7 +179,7 @@ final class TopicAlterCommand implements Runnable {
             throw new CommandFailedException(
                     all
                             ? "the cluster has no topics"
-                            : "no topic matches '" + name + "'; 'barnabas topic list' shows all");
+                            : "no topic matches '" + name + "'; 'barnabas topic list' lists the topics");
         }
         return topics;
     }
@@ -222,7 +229,7 @@ final class TopicAlterCommand implements Runnable {
             ConfigChange settings = changes.settings();
             settings.apply(cluster, admin, ConfigTarget.parse("topic:" + topic));
             settings.set().forEach((key, value) -> say(topic, key + "=" + value));
-            changes.unset.forEach(key -> say(topic, key + " is not set any more"));
+            changes.unset.forEach(key -> say(topic, key + " is no longer set"));
         }
         if (changes.partitions != null) {
             addPartitions(admin, topic, changes.partitions, false);

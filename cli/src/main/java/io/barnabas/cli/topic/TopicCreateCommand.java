@@ -41,16 +41,20 @@ final class TopicCreateCommand implements Runnable {
     @Parameters(paramLabel = "NAME", description = "The topic's name.")
     private String name;
 
-    @Option(names = "--partitions", paramLabel = "N", description = "Number of partitions (default: the cluster's).")
+    @Option(
+            names = "--partitions",
+            paramLabel = "N",
+            description = "The number of partitions (default: the cluster's num.partitions).")
     private @Nullable Integer partitions;
 
     @Option(
             names = "--replication-factor",
             paramLabel = "N",
-            description = "Replicas of each partition (default: the cluster's).")
+            description = "The number of replicas of each partition (default: the cluster's"
+                    + " default.replication.factor).")
     private @Nullable Short replicationFactor;
 
-    @Option(names = "--config", paramLabel = "KEY=VALUE", description = "A topic setting; may be repeated.")
+    @Option(names = "--config", paramLabel = "KEY=VALUE", description = "Set a topic setting. May be repeated.")
     private Map<String, String> configs = Map.of();
 
     @Override

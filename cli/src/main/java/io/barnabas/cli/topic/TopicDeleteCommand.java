@@ -81,14 +81,14 @@ final class TopicDeleteCommand implements Runnable {
         Schedules schedules = new Schedules(cluster, admin);
         Optional<String> target = schedules.targetOf(name);
         if (target.flatMap(schedules::isEnabled).orElse(false) && !isCopy(admin, name)) {
-            throw new CommandFailedException(name + " holds the waiting records of topic " + target.orElseThrow()
+            throw new CommandFailedException(name + " stores the delayed records of topic " + target.orElseThrow()
                     + "; it can be deleted when that topic has delay.enable=false");
         }
         boolean hasSchedule = schedules.targetOf(ScheduleNames.nameFor(name)).isPresent();
         return "This deletes topic " + name + " with " + Counts.of(partitions.size(), "partition") + " and "
-                + records(admin, partitions) + ", and the offsets of groups on it."
+                + records(admin, partitions) + ", and the offsets that groups have committed for it."
                 + (hasSchedule || target.isPresent()
-                        ? " Records that wait for delayed delivery are never delivered."
+                        ? " Records that are waiting for delayed delivery will never be delivered."
                         : "");
     }
 

@@ -42,7 +42,7 @@ final class TopicListCommand implements Runnable {
 
     @Option(
             names = {"--under-replicated", "--under-replicated-partitions"},
-            description = "Only topics with partitions that are under-replicated or not online, and which these are.")
+            description = "List only topics with under-replicated or offline partitions, and show those partitions.")
     private boolean underReplicated;
 
     @Override

@@ -35,7 +35,7 @@ record ClusterReleases(int level, Map<Integer, Optional<NodeRelease>> nodes) {
                                 .finalizedFeatures()
                                 .get(NodeRelease.LEVELS))
                 .orElseThrow(() -> new CommandFailedException("the nodes at " + cluster.bootstrap()
-                        + " are none of Barnabas': they have no feature " + NodeRelease.LEVELS));
+                        + " are not Barnabas nodes: they do not have the feature " + NodeRelease.LEVELS));
         Map<Integer, Optional<NodeRelease>> nodes = new TreeMap<>();
         cluster.get(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
                         .nodes())

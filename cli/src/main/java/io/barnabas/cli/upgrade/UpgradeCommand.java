@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of upgrade commands. */
 @Command(
         name = "upgrade",
-        description = "Show which releases the nodes run, and finish an upgrade once all run the new one.",
+        description = "Show which release each node runs, and finish an upgrade.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {UpgradeStatusCommand.class, UpgradeFinishCommand.class})

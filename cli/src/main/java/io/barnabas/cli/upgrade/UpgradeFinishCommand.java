@@ -21,8 +21,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "finish",
         description = {
-            "Let the cluster use what its new release brings, once every node runs it.",
-            "There is no way back to the release before. Refused while a node does not answer or runs an earlier release."
+            "Raise the cluster's feature level after every node has been upgraded.",
+            "This enables the features of the new release, and you cannot roll back afterwards. The"
+                    + " command is rejected while any node is unreachable or runs an earlier release."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas upgrade finish"})
@@ -51,12 +52,12 @@ final class UpgradeFinishCommand implements Runnable {
             short newest = (short) releases.newest();
             if (newest <= releases.level()) {
                 out.println("Nothing to finish: the cluster is at level " + releases.level()
-                        + ", the newest that all its nodes know");
+                        + ", the highest level that all its nodes support");
                 print(releases, "unchanged");
             } else if (confirmation.proceed(() -> check(admin, releases))) {
                 raise(admin, newest, false);
                 out.println("The cluster is at level " + newest
-                        + "; nodes can no longer go back to a release that does not know it");
+                        + "; nodes can no longer be rolled back to a release that does not support this level");
                 print(releases, "finished");
             } else {
                 print(releases, "planned");
@@ -74,8 +75,8 @@ final class UpgradeFinishCommand implements Runnable {
     private List<String> check(Admin admin, ClusterReleases releases) {
         raise(admin, (short) releases.newest(), true);
         List<String> sentences = new ArrayList<>();
-        sentences.add("This raises the feature level from " + releases.level() + " to " + releases.newest()
-                + " for good: no node can go back to a release that does not know it.");
+        sentences.add("This permanently raises the feature level from " + releases.level() + " to " + releases.newest()
+                + ". No node can then be rolled back to a release that does not support the new level.");
         releases.waiting().forEach(feature -> sentences.add("  new: " + feature));
         return sentences;
     }

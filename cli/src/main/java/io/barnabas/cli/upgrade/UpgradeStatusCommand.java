@@ -18,9 +18,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "status",
         description = {
-            "Show each node's release, the feature level that the cluster has agreed on, and whether an upgrade can be"
-                    + " finished.",
-            "Until it is, any node can go back to the release before."
+            "Show each node's release, the cluster's feature level, and whether the upgrade can be finished.",
+            "Until the upgrade is finished, any node can be rolled back to the previous release."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas upgrade status"})

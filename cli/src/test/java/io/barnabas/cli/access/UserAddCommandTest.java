@@ -11,8 +11,8 @@ class UserAddCommandTest {
     void aUserWithoutRulesMayDoNothingUnlessSuperUsersNameHim() {
         Optional<String> superUsers = Optional.of("User:node; User:admin");
 
-        assertThat(UserAddCommand.withoutRules("admin", superUsers)).startsWith("admin may do everything");
-        assertThat(UserAddCommand.withoutRules("min", superUsers)).startsWith("min may do nothing yet");
-        assertThat(UserAddCommand.withoutRules("admin", Optional.empty())).startsWith("admin may do nothing yet");
+        assertThat(UserAddCommand.withoutRules("admin", superUsers)).startsWith("admin has all permissions");
+        assertThat(UserAddCommand.withoutRules("min", superUsers)).startsWith("min has no permissions yet");
+        assertThat(UserAddCommand.withoutRules("admin", Optional.empty())).startsWith("admin has no permissions yet");
     }
 }

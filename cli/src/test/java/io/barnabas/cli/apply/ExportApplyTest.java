@@ -95,7 +95,7 @@ class ExportApplyTest {
             assertThat(target.done("topic list")).doesNotContain("orders");
 
             Files.writeString(file, export.replace("\n", "\r\n"), StandardCharsets.UTF_16);
-            assertThat(target.done("apply " + file)).contains("the cluster has all");
+            assertThat(target.done("apply " + file)).contains("the cluster matches");
 
             assertThat(target.done("export")).isEqualTo(export);
             assertThat(target.done(target.done("export --output json"), "apply - --prune --output json"))
@@ -178,8 +178,8 @@ class ExportApplyTest {
         assertThat(run.err().lines())
                 .zipSatisfy(
                         List.of(
-                                "<stdin>:4: .*cannot have fewer",
-                                "<stdin>:5: .*needs that many nodes.*",
+                                "<stdin>:4: .*cannot be reduced",
+                                "<stdin>:5: .*needs as many nodes.*",
                                 "<stdin>:7: .*compression.type=zip is refused.*",
                                 "<stdin>:8: .*did you mean retention.ms\\?",
                                 "<stdin>:10: topic new: .*replication factor.*",
@@ -189,7 +189,7 @@ class ExportApplyTest {
                                 "<stdin>:20: .*no quota.*",
                                 "<stdin>:24: .*incompatible.*",
                                 "<stdin>:25: .*did you mean acls\\?",
-                                "barnabas: 11 mistakes in <stdin>; nothing was changed"),
+                                "barnabas: 11 errors in <stdin>; nothing was changed"),
                         (line, expected) -> assertThat(line).matches(expected));
     }
 
@@ -218,9 +218,10 @@ class ExportApplyTest {
                 """, "apply - --prune --yes");
         assertThat(run.exit()).isOne();
         assertThat(run.err())
-                .contains("<stdin>:1: topic orders: this user may not delete it")
+                .contains("<stdin>:1: topic orders: this user is not authorized to delete it")
                 .contains("<stdin>:3: ACL of User:anna: removing 'allow all cluster' would lock out User:anna")
-                .contains("<stdin>:8: subject orders-value: this user lacks WRITE on topic orders");
+                .contains("<stdin>:8: subject orders-value: this user does not have the WRITE permission"
+                        + " on topic orders");
     }
 
     private static void failsWithoutItsRegistry(Cluster cluster) throws Exception {

@@ -96,7 +96,7 @@ class DelayedDeliveryTest {
                         .contains("delay.enable is false"));
         assertThat(waiting("bills")).startsWith("1");
 
-        assertThat(CLUSTER.succeed("topic delete bills --dry-run")).contains("never delivered");
+        assertThat(CLUSTER.succeed("topic delete bills --dry-run")).contains("never be delivered");
         CLUSTER.succeed("topic delete bills");
         CLUSTER.succeed("topic create bills --partitions 1 --config delay.enable=true");
         // A node may know the earlier topics of these names for a moment longer.

@@ -107,7 +107,7 @@ class FollowTest {
                     .as("only the progress of a slow run")
                     .allMatch(line -> line.matches("(Catching up|Comparing both clusters): \\d+ %.*"));
             assertThat(finished.exit()).isZero();
-            assertThat(finished.out()).contains("2 topics with 3 partitions are here, and the positions of 2 groups");
+            assertThat(finished.out()).contains("Copied 2 topics with 3 partitions, and the offsets of 2 groups");
             for (TopicPartition partition : List.of(ORDERS, ADDED, PAID)) {
                 assertThat(read(NEW, partition)).isEqualTo(read(OLD, partition)).isNotEmpty();
                 assertThat(start(here, partition)).isEqualTo(start(old, partition));
@@ -222,7 +222,7 @@ class FollowTest {
                     .containsPattern(
                             "difference: partition events-without-id:0: .* offset 0 differs from the copied record")
                     .containsPattern("difference: partition events-shorter:0: .* ends at offset 1 there and at 2");
-            assertThat(refused.err()).contains("clients cannot write here yet");
+            assertThat(refused.err()).contains("clients cannot write to this cluster yet");
             JsonNode result = new ObjectMapper()
                     .readTree(follow("--topic", "^events-", "--finish", "--output", "json")
                             .out());
@@ -241,7 +241,7 @@ class FollowTest {
             Run accepted = follow("--topic", "^events-", "--finish", "--accept-differences", "--compare-last", "2");
 
             assertThat(accepted.exit()).isOne();
-            assertThat(accepted.err()).contains("found 1 difference;", "clients can write here all the same");
+            assertThat(accepted.err()).contains("found 1 difference;", "clients can write to this cluster anyway");
             assertThat(read(NEW, replaced)).isEqualTo(read(OLD, replaced)).hasSize(3);
             write(NEW, deleted, 2, 3);
         }
@@ -303,7 +303,7 @@ class FollowTest {
             Run refused = follow("--topic", "taken", "--topic", "free", "--finish");
 
             assertThat(refused.exit()).isOne();
-            assertThat(refused.err()).contains("'taken' is here already");
+            assertThat(refused.err()).contains("'taken' already exists in this cluster");
             assertThat(here.listTopics().names().get()).doesNotContain("free");
             old.deleteTopics(List.of("taken", "free")).all().get();
         }

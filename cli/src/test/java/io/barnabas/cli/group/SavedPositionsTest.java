@@ -63,7 +63,7 @@ class SavedPositionsTest {
     void saysWhatItCannotRead(String text) {
         assertThatThrownBy(() -> read(text))
                 .isInstanceOf(CommandFailedException.class)
-                .hasMessageContaining("cannot read positions from");
+                .hasMessageContaining("cannot read offsets from");
     }
 
     @Test

@@ -51,7 +51,7 @@ class FailoverTest {
         STANDBY.succeed("link create plain --topic plain --from " + SOURCE.bootstrap());
         until(() -> STANDBY.read(partition).size() == 20);
 
-        assertThat(STANDBY.fail("link failover plain")).contains("still answers", "--drain", "--yes confirms it");
+        assertThat(STANDBY.fail("link failover plain")).contains("is still reachable", "--drain", "--yes to confirm");
         assertThat(STANDBY.succeed("link failover plain --dry-run"))
                 .contains("can fail over", "3 partitions", "What may be lost", "nothing was changed");
         assertThat(STANDBY.succeed("link list")).contains("active");
@@ -140,9 +140,8 @@ class FailoverTest {
                         .get())
                 .containsEntry(partition, new OffsetAndMetadata(7));
         STANDBY.write(partition, 11, 12);
-        assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("move it to cluster");
-        assertThat(STANDBY.succeed("link failover drained --drain"))
-                .contains("Nothing is lost", "failed over before");
+        assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("move to cluster");
+        assertThat(STANDBY.succeed("link failover drained --drain")).contains("Nothing is lost", "already failed over");
     }
 
     @Test

@@ -221,7 +221,7 @@ class ReverseTest {
                         .offset())
                 .isEqualTo(3);
         assertThatThrownBy(() -> PARIS.write(ORDERS, 0, 1)).hasCauseInstanceOf(InvalidRecordException.class);
-        assertThat(LYON.succeed("link reverse dr")).contains("has begun earlier", "has 5 records");
+        assertThat(LYON.succeed("link reverse dr")).contains("was started earlier", "has 5 records");
     }
 
     private static void assertSavedOrders() {

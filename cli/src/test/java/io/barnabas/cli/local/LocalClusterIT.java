@@ -102,7 +102,7 @@ class LocalClusterIT extends ClusterCommands {
         Run again = start();
 
         assertThat(again.exit()).isEqualTo(1);
-        assertThat(again.err().lines()).singleElement().asString().contains("runs already", bootstrap);
+        assertThat(again.err().lines()).singleElement().asString().contains("is already running", bootstrap);
     }
 
     @Test
@@ -433,7 +433,7 @@ class LocalClusterIT extends ClusterCommands {
     @Order(8)
     void settingsAreSetShownAndUnset() throws Exception {
         assertThat(succeed("topic alter orders --config retention.ms=3600000 --unset max.message.bytes"))
-                .contains("retention.ms=3600000", "max.message.bytes is not set any more");
+                .contains("retention.ms=3600000", "max.message.bytes is no longer set");
         assertThat(json("config describe topic:orders"))
                 .filteredOn(setting -> setting.get("source").asText().equals("topic"))
                 .extracting(setting ->
@@ -469,7 +469,7 @@ class LocalClusterIT extends ClusterCommands {
         succeed("quorum remove-voter 3");
         Run again = barnabas("", "quorum transfer 3");
         assertThat(again.exit()).isEqualTo(1);
-        assertThat(again.err().lines()).singleElement().asString().contains("does not vote");
+        assertThat(again.err().lines()).singleElement().asString().contains("is not a voter");
         await().atMost(Duration.ofMinutes(3))
                 .untilAsserted(() -> assertThat(json("quorum status").get("members"))
                         .filteredOn(member -> member.get("role").asText().equals("listener"))
@@ -483,12 +483,13 @@ class LocalClusterIT extends ClusterCommands {
     @Test
     @Order(10)
     void aDrainedNodeLeadsNothingUntilItMayAgain() throws Exception {
-        assertThat(succeed("node drain 2")).contains("node 2 leads nothing that another node could lead");
+        assertThat(succeed("node drain 2"))
+                .contains("node 2 is drained: it leads no partition that another node could lead");
         assertThat(json("topic describe orders").get("partitions"))
                 .extracting(partition -> partition.get("leader").asInt())
                 .isNotEmpty()
                 .doesNotContain(2);
-        assertThat(succeed("node drain 2 --undo")).contains("node 2 may lead again");
+        assertThat(succeed("node drain 2 --undo")).contains("node 2 can lead partitions again");
         Run unknown = barnabas("", "node drain 9");
         assertThat(unknown.exit()).isEqualTo(1);
         assertThat(unknown.err().lines()).singleElement().asString().contains("there is no node 9");
@@ -513,8 +514,8 @@ class LocalClusterIT extends ClusterCommands {
                 .hasSize(LINES + 3);
 
         // Kafka's own client would ask the node that is gone.
-        assertThat(succeed("node drain " + leader + " --no-wait")).contains("hands over what it leads");
-        assertThat(succeed("node drain " + leader + " --undo")).contains("may lead again");
+        assertThat(succeed("node drain " + leader + " --no-wait")).contains("is transferring leadership");
+        assertThat(succeed("node drain " + leader + " --undo")).contains("can lead partitions again");
 
         aCancelledMoveIsNoSuccess(leader);
     }
@@ -596,7 +597,7 @@ class LocalClusterIT extends ClusterCommands {
         assertThat(records("partition tail precious --from beginning --no-follow"))
                 .hasSize(3);
         assertThat(barnabas("", "partition recover precious:0 --node 3 --yes").err())
-                .contains("nothing is lost");
+                .contains("does not need recovery");
         succeed("partition move precious:0 --to 1,2,3");
         assertThat(json("partition describe precious:0")).hasSize(3);
     }

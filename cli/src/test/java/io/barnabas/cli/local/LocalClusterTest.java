@@ -177,7 +177,7 @@ class LocalClusterTest {
         assertThat(fewer.err()).contains("a cluster of 2 nodes", "--nodes", "--dir");
         Run secure = Run.of("quorum", "bootstrap", "--local", "2", "--dir", directory.toString(), "--secure");
         assertThat(secure.exit()).isEqualTo(1);
-        assertThat(secure.err()).contains("not secure", "quorum format --secure");
+        assertThat(secure.err()).contains("not secure", "secure-an-existing-cluster.md");
     }
 
     @Test
@@ -206,7 +206,7 @@ class LocalClusterTest {
         assertThat(node.process()).isEmpty();
         Run stop = Run.of("quorum", "stop", "--dir", directory.toString());
         assertThat(stop.exit()).isZero();
-        assertThat(stop.out()).contains("node 1 did not run");
+        assertThat(stop.out()).contains("node 1 was not running");
     }
 
     @Test

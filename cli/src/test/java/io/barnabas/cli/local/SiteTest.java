@@ -25,11 +25,11 @@ class SiteTest {
             --host 192.0.2.1 --insecure        | 1 | not an address of this machine
             --host 0.0.0.0 --insecure          | 1 | this machine's name or IP address
             --secure --insecure                | 2 | either
-            --port 70000                       | 2 | --port takes
+            --port 70000                       | 2 | --port must be between
             --join 127.0.0.1:1 --nodes 3       | 2 | adds one node
             --join 127.0.0.1:0                 | 2 | HOST:PORT
             --join barnabas1.c2VjcmV0          | 2 | --token-file
-            --join 127.0.0.1:1 --token nothing | 1 | no join token
+            --join 127.0.0.1:1 --token nothing | 1 | not a valid join token
             """)
     void badOptionsCreateNoNode(String options, int exit, String reason) {
         Run run = Run.of(("start --dir " + directory + " " + options).split(" "));

@@ -53,7 +53,7 @@ class StartableNodesTest {
 
         StartableNodes found = StartableNodes.of(cluster);
         assertThat(found.nodes()).containsExactly(cluster.node(2), cluster.node(3));
-        assertThat(found.warnings()).singleElement().asString().contains("node 1 ", "shut out", "start --join");
+        assertThat(found.warnings()).singleElement().asString().contains("node 1 ", "excluded from", "start --join");
 
         FileTree.delete(data(1).resolve("partitions"));
         assertThat(StartableNodes.of(cluster).nodes()).as("a node without data").hasSize(3);
@@ -66,7 +66,7 @@ class StartableNodesTest {
         Run run = Run.of("start", "--dir", cluster.directory().toString(), "--wait", "1ms");
 
         assertThat(run.exit()).isOne();
-        assertThat(run.err()).contains("node 1 is not started", "node 2 is not started", "node 3 is not started");
+        assertThat(run.err()).contains("node 1 was not started", "node 2 was not started", "node 3 was not started");
     }
 
     @Test

@@ -65,7 +65,7 @@ class NodeStartCommandTest {
                 Run run = Run.of("node", "start", "--config", config, "--format", "--cluster-id", id);
 
                 assertThat(run.err()).contains(":" + taken.getLocalPort());
-                assertThat(run.out()).contains(id.equals("first") ? "Formatted" : "second is not used");
+                assertThat(run.out()).contains(id.equals("first") ? "Formatted" : "second is ignored");
                 assertThat(DataDirectory.identityOf(data)).contains(new DataDirectory.Identity("first", 7));
             }
         }

@@ -133,7 +133,7 @@ class QuorumFormatCommandTest {
         Run renewal = Run.of("quorum", "renew-certificate", "--config", config.toString());
 
         assertThat(renewal.out())
-                .contains(identity.toString(), "except at listeners with another ssl.keystore.location");
+                .contains(identity.toString(), "except on listeners with a different ssl.keystore.location");
         assertThat(Files.readString(identity)).isNotEqualTo(before);
     }
 
@@ -278,7 +278,7 @@ class QuorumFormatCommandTest {
                 .content()
                 .contains(":admin=", ":metrics=", "monitor=metrics");
         assertThat(format("--secure", "--password-file", metrics.toString()).err())
-                .contains("no password is set");
+                .contains("no password was set");
     }
 
     @Test

@@ -162,7 +162,9 @@ class QuorumRecoverCommandTest {
         try (ServerSocket proxy = new ServerSocket(port, 50, InetAddress.getByName(LocalCluster.HOST))) {
             Thread.ofVirtual().start(() -> closeConnections(proxy));
             Run named = Run.of("quorum", "recover", "--config", settings(1), "--dry-run", "--lost", "3");
-            assertThat(named.out()).as("%s", named).contains("Shut out for good", "node 3: ", "accepts the connection");
+            assertThat(named.out())
+                    .as("%s", named)
+                    .contains("Permanently excluded", "node 3: ", "accepts the connection");
             JsonNode result = new ObjectMapper()
                     .readTree(Run.of(
                                     "quorum",

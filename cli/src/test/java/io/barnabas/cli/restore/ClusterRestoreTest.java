@@ -106,7 +106,8 @@ class ClusterRestoreTest {
             before = state(old);
 
             Run watched = old.restore(store, "--dry-run");
-            assertThat(watched.err()).contains("only the backup is checked", "a real run needs an empty cluster");
+            assertThat(watched.err())
+                    .contains("only the backup was checked", "a real restore requires an empty cluster");
             assertThat(watched.exit()).as(watched.err()).isZero();
             assertThat(old.restore(store, "--topic", "orders", "--dry-run").exit())
                     .isOne();
@@ -128,12 +129,15 @@ class ClusterRestoreTest {
                     .all()
                     .get();
             Run refused = fresh.restore(source, "--dry-run");
-            assertThat(refused.err()).contains("storage.url would be", "the ACLs are not restored");
+            assertThat(refused.err()).contains("storage.url would be", "the ACLs were not restored");
             assertThat(refused.exit()).isOne();
             Run unsecured = fresh.restore(source);
             assertThat(unsecured.err())
                     .contains("storage.url is now file://" + directory + "/my%20store,")
-                    .contains("without records: scratch", "keep their passwords: ben", "the ACLs are not restored");
+                    .contains(
+                            "without records: scratch",
+                            "keep their current passwords: ben",
+                            "the ACLs were not restored");
             assertThat(unsecured.out()).contains("Restored 5 topics, 2 groups, 3 users, 1 quota, 0 ACLs");
             assertThat(unsecured.exit()).isOne();
 

@@ -161,7 +161,7 @@ class IncompleteBackupTest {
 
         Run again = fresh.restore(source, "--dry-run");
         assertThat(again.exit()).isOne();
-        assertThat(again.err()).contains("a real run would be refused: the cluster has topics");
+        assertThat(again.err()).contains("a real restore would be rejected: the cluster already has topics");
         // The store that the cluster has taken is deleted with this test.
         fresh.close();
         fresh = new OneNode(directory.resolve("newer"), false);
@@ -234,7 +234,7 @@ class IncompleteBackupTest {
             assertThat(fresh.refusedRestore(
                                     store, "--topic", "large", "--as", name, "--config", "max.message.bytes=10000")
                             .err())
-                    .contains("the restore is unfinished");
+                    .contains("the restore did not finish");
         }
 
         Run stillDamaged =
@@ -246,7 +246,8 @@ class IncompleteBackupTest {
         assertThat(stillDamaged.exit()).isOne();
         assertThat(stillDamaged.out()).contains("offsets 0 to 1: ", "is damaged");
         assertThat(repaired.exit()).isOne();
-        assertThat(repaired.out()).contains("difference: partition repaired:0: records: 3 ", "the copy differs");
+        assertThat(repaired.out())
+                .contains("difference: partition repaired:0: records: 3 ", "the restored data differs");
     }
 
     @Test
@@ -364,7 +365,7 @@ class IncompleteBackupTest {
                         .toString();
             }
             String advice = "--cluster " + source.getFileName();
-            assertThat(dryRun("--cluster", own).err()).contains("a restore that was not finished", advice);
+            assertThat(dryRun("--cluster", own).err()).contains("an unfinished restore", advice);
             assertThat(dryRun("--cluster", own, "--topic", "large").err()).contains(advice + " --topic large/");
             assertThat(dryRun().out()).contains("from " + source.getFileName());
 

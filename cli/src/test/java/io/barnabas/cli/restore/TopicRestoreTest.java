@@ -133,7 +133,7 @@ class TopicRestoreTest {
 
             Run run = cluster.restore(store, "--topic", "gone");
             assertThat(run.exit()).as(run.err()).isOne();
-            assertThat(run.err()).contains("positions are not set: busy", "found 1 difference");
+            assertThat(run.err()).contains("offsets were not restored: busy", "found 1 difference");
             assertThat(run.out()).contains("difference: group busy");
         }
 
@@ -203,11 +203,11 @@ class TopicRestoreTest {
 
         Run stopped = cluster.refusedRestore(store, "--topic", "large", "--config", "max.message.bytes=1000");
         assertThat(stopped.exit()).isOne();
-        assertThat(stopped.err()).contains("the same command goes on", "--config max.message.bytes=");
+        assertThat(stopped.err()).contains("run the same command to resume", "--config max.message.bytes=");
         assertThat(cluster.read(large)).isEqualTo(records.subList(0, 2));
         assertThat(cluster.status().out()).contains("is not finished (for example, large)");
         assertThat(cluster.restore(store, "--topic", "large", "--until", "now").err())
-                .contains("is the unfinished copy");
+                .contains("is an unfinished restore");
 
         Run resumed = cluster.restore(store, "--topic", "large", "--config", "max.message.bytes=100000");
         assertThat(resumed.exit()).as(resumed.err()).isZero();
@@ -236,7 +236,7 @@ class TopicRestoreTest {
         Run run = cluster.restore(store, "--topic", "holed", "--output", "json");
 
         assertThat(run.exit()).isOne();
-        assertThat(run.err()).contains("the store has lost records of holed:0");
+        assertThat(run.err()).contains("the remote storage has lost records of holed:0");
         JsonNode missing = new ObjectMapper().readTree(run.out()).at("/partitions/0/missing");
         assertThat(missing.findValuesAsText("start")).containsExactly("0", "4");
         assertThat(missing.findValuesAsText("end")).containsExactly("2", "6");

@@ -42,12 +42,12 @@ class FailuresTest {
     @Test
     void whatAStreamOfFilesMeetsIsSaidAsWell() {
         assertThat(Failures.line(new UncheckedIOException(new AccessDeniedException("data"))))
-                .isEqualTo("no permission for data");
+                .isEqualTo("permission denied for data");
     }
 
     @Test
     void textInAnotherEncodingIsCalledSo() {
-        assertThat(Failures.line(new MalformedInputException(4))).contains("another encoding", "UTF-8");
+        assertThat(Failures.line(new MalformedInputException(4))).contains("not UTF-8 text", "UTF-8");
     }
 
     @Test

@@ -21,7 +21,7 @@ class FromTest {
         for (String other : new String[] {"end", "5", "-10m", "soon"}) {
             assertThatThrownBy(() -> new From.TimeConverter().convert(other))
                     .isInstanceOf(TypeConversionException.class)
-                    .hasMessageContaining("is no time such as")
+                    .hasMessageContaining("is not a valid time")
                     .hasMessageNotContaining("beginning");
         }
     }

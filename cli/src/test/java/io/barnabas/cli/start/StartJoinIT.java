@@ -51,8 +51,8 @@ class StartJoinIT {
         /** Waits until its nodes serve, and returns what it has printed. */
         String greeting() throws IOException {
             await().atMost(TIMEOUT)
-                    .until(() -> !process.isAlive() || Files.readString(output).contains("Ctrl-C stops it"));
-            assertThat(output).content().contains("Ctrl-C stops it");
+                    .until(() -> !process.isAlive() || Files.readString(output).contains("Ctrl-C to stop"));
+            assertThat(output).content().contains("Ctrl-C to stop");
             return Files.readString(output);
         }
 

@@ -93,13 +93,13 @@ class RemoteStorageCommandsTest {
         assertThat(succeed("partition describe orders:1")).containsSubsequence("leader", "REMOTE END", "2500");
         assertThat(succeed("status"))
                 .hasLineCount(2)
-                .contains("All is well", "2 partitions, 4.9 MB uploaded", "nothing behind")
+                .contains("All is well", "2 partitions, 4.9 MB uploaded", "no upload lag")
                 .doesNotContain(" 0 PUT");
         assertThat(json(get("/api/v1/storage?topic=orders")).at("/partitions/0/remoteBytes"))
                 .isEqualTo(first.at("/remote/remoteBytes"));
 
         await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(succeed("status")).contains("metadata saved"));
+                .untilAsserted(() -> assertThat(succeed("status")).contains("metadata backed up"));
         String metrics = get("/metrics");
         assertThat(metrics).contains("barnabas_storage_partition_end_offset{partition=\"1\",topic=\"orders\"} 2500.0");
         assertThat(names(Files.readString(Path.of("../docs/metrics.md")))).containsAll(names(metrics));

@@ -31,10 +31,11 @@ class StatusCommandTest {
     void allIsWellOnlyWithoutAProblemOrAWarning() {
         assertThat(lines(Severity.OK))
                 .containsExactly(
-                        "All is well: 3 nodes, 8 partitions, each with its leader and all its copies", "OK. Act");
+                        "All is well: 3 nodes, 8 partitions, each with a leader and all replicas in sync", "OK. Act");
         assertThat(lines(Severity.WARNING))
                 .containsExactly(
-                        "The cluster works, with warnings: 3 nodes, 8 partitions, each with its leader and all its copies",
+                        "The cluster works, with warnings: 3 nodes, 8 partitions, each with a leader and"
+                                + " all replicas in sync",
                         "Warning: WARNING. Act");
     }
 

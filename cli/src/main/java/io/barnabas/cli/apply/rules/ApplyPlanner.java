@@ -38,10 +38,10 @@ public final class ApplyPlanner {
 
     private static Optional<String> reasonNotToPrune(ConfigurationFile file) {
         if (!file.isComplete()) {
-            return Optional.of("--prune needs '...' as the last line, which shows that the file is not cut off");
+            return Optional.of("--prune needs '...' as the last line, which shows that the file is not truncated");
         }
         return file.configuration().isEmpty()
-                ? Optional.of("the file names nothing, so --prune would delete everything in its sections")
+                ? Optional.of("the file lists no resources, so --prune would delete everything in its sections")
                 : Optional.empty();
     }
 

@@ -69,7 +69,7 @@ public final class ConfigurationParser {
                 || (!documents.isEmpty() && documents.getLast().isInBraces());
         int lastLine = Math.max(1, all.size());
         if (!isComplete && text.startsWith(ConfigurationWriter.HEADER)) {
-            mistakes.add(new Mistake(lastLine, "the file is cut off: an export ends with the line '...'"));
+            mistakes.add(new Mistake(lastLine, "the file is truncated: an export ends with the line '...'"));
         }
         boolean isFinished = isComplete || text.endsWith("\n") || text.endsWith("\r");
         return new ConfigurationFile(configuration, lines, mistakes, isComplete, lastLine, isFinished ? 0 : lastLine);
@@ -77,7 +77,7 @@ public final class ConfigurationParser {
 
     private void readSection(Section section, YamlValue value) {
         if (value.isEmpty()) {
-            value.refuse("the section is empty; remove it, or write '" + section + ": {}' if there shall be none");
+            value.refuse("the section is empty; remove it, or write '" + section + ": {}' to declare it empty");
             return;
         }
         configuration.sections().add(section);
@@ -117,7 +117,7 @@ public final class ConfigurationParser {
         Integer first = lines.putIfAbsent(new Place(resource, property), value.line());
         if (first != null) {
             value.refuse(resource + (property.isEmpty() ? "" : ": " + property)
-                    + " is given twice; the first is in line " + first);
+                    + " is given twice; the first occurrence is on line " + first);
         }
         return first == null;
     }
@@ -227,7 +227,8 @@ public final class ConfigurationParser {
 
     private static String schemaType(String text) {
         return SchemaType.named(text)
-                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is none of AVRO, JSON and PROTOBUF"))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + text + "' is not a valid schema type; expected AVRO, JSON or PROTOBUF"))
                 .name();
     }
 

@@ -101,7 +101,7 @@ public record Export(Configuration configuration, String yaml, List<String> warn
                 .flatMap(Function.identity())
                 .toList();
         if (!changed.isEmpty()) {
-            throw new IllegalArgumentException("a file cannot express " + Words.some(changed));
+            throw new IllegalArgumentException("the file format cannot represent " + Words.some(changed));
         }
     }
 }

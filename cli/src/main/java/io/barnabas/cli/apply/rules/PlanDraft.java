@@ -37,7 +37,8 @@ final class PlanDraft {
             refuse(
                     change.resource(),
                     change.property(),
-                    "this value loses data, and the file may be cut off in it; end the line with a line break");
+                    "this value would delete data, and the file may be truncated in the middle of it; end"
+                            + " the line with a line break");
         }
     }
 

@@ -49,7 +49,8 @@ public final class QuotaNames {
             int type = PREFIXES.indexOf(part.substring(0, Math.max(0, colon)).toLowerCase(Locale.ROOT));
             if (type < 0 || parts.containsKey(TYPES.get(type))) {
                 throw new IllegalArgumentException(
-                        "'" + text + "' is none of user:NAME, client:ID, user:NAME,client:ID and address:IP");
+                        "'" + text + "' is not a valid quota entity; expected user:NAME, client:ID, user:NAME,client:ID"
+                                + " or address:IP");
             }
             String name = part.substring(colon + 1);
             parts.put(TYPES.get(type), name.equals(DEFAULT) ? null : name.equals(STAR) ? DEFAULT : name);

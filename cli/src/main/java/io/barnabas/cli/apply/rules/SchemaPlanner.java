@@ -165,7 +165,7 @@ final class SchemaPlanner {
         } else if (first > second) {
             refuse(
                     earlier,
-                    "the registry would have it after version " + later.number()
+                    "the registry would order it after version " + later.number()
                             + " of this file; remove it, or give it a higher number");
         }
     }
@@ -181,7 +181,7 @@ final class SchemaPlanner {
             if (!wanted.versionsOf(target).containsKey(reference.version())) {
                 return refuse(
                         version,
-                        "it refers to version " + reference.version() + " of " + target + ", which the file lacks");
+                        "it refers to version " + reference.version() + " of " + target + ", which is not in the file");
             }
             OptionalInt number = numberOf(target, reference.version());
             if (number.isEmpty()) {

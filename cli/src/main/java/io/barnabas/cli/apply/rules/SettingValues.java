@@ -79,7 +79,8 @@ public final class SettingValues {
     private static String storedInRegistry(String key, String text) {
         String constant = text.strip().toUpperCase(Locale.ROOT).replace('-', '_');
         if (key.equals(RegistryState.MODE) && !MODES.contains(constant)) {
-            throw new IllegalArgumentException("'" + text + "' is none of " + String.join(", ", MODES));
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a valid mode; expected one of " + String.join(", ", MODES));
         }
         if (key.equals(RegistryState.MODE) || key.equals(RegistryState.COMPATIBILITY)) {
             return constant;

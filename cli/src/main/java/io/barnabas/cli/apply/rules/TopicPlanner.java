@@ -175,7 +175,7 @@ final class TopicPlanner {
         int partitions = old.partitions().orElseThrow();
         int total = layout.partitions().orElse(partitions);
         if (total < partitions) {
-            draft.refuse(topic, PARTITIONS, "it has " + partitions + " partitions, and cannot have fewer");
+            draft.refuse(topic, PARTITIONS, "it has " + partitions + " partitions, and the number cannot be reduced");
         } else if (total > partitions) {
             draft.add(number(Stage.PARTITIONS, topic, PARTITIONS, partitions, total, new Action.AddPartitions(total)));
         }
@@ -222,8 +222,8 @@ final class TopicPlanner {
             draft.refuse(
                     topic,
                     "",
-                    "it could lose records between the changes of its settings and of the nodes' defaults; give it a"
-                            + " cleanup.policy of its own in this file, and remove that in a later run");
+                    "it could lose records between the changes of its settings and of the nodes' defaults;"
+                            + " give it its own cleanup.policy in this file, and remove that in a later run");
         }
         return Stage.INHERITED_SETTINGS;
     }

@@ -28,7 +28,7 @@ public final class Unmanaged {
                     key + " is a secret, which does not belong in this file; set it with 'barnabas config set'");
         }
         return Optional.ofNullable(OF_ONE_CLUSTER.get(key))
-                .map(advice -> key + " belongs to one cluster, and not in this file: " + advice);
+                .map(advice -> key + " is specific to one cluster and does not belong in this file: " + advice);
     }
 
     /** Whether a topic is the cluster's own. */

@@ -88,7 +88,7 @@ final class YamlValue {
                                     .count(),
                     String.format(
                             Locale.ROOT,
-                            "YAML cannot have the character U+%04X; save the file as UTF-8",
+                            "YAML cannot contain the character U+%04X; save the file as UTF-8",
                             e.getCodePoint())));
         } catch (YamlEngineException e) {
             mistakes.add(new Mistake(1, "invalid YAML: " + e.getMessage()));
@@ -172,7 +172,7 @@ final class YamlValue {
             if (key.isPlain() && key.getValue().equals(MERGE)) {
                 merged.addAll(value.oneOrMore());
             } else if (entries.putIfAbsent(key.getValue(), value) instanceof YamlValue first) {
-                value.refuse(value.name + " is given twice; the first is in line " + first.line);
+                value.refuse(value.name + " is given twice; the first occurrence is on line " + first.line);
             }
         }
         merged.forEach(source -> source.entries(depth + 1).forEach(entries::putIfAbsent));

@@ -47,7 +47,7 @@ public sealed interface OffsetReset {
     private static long shifted(Bounds bounds, long records) {
         long from = bounds.committed();
         if (from < 0) {
-            throw new IllegalArgumentException("there is no position to shift");
+            throw new IllegalArgumentException("there is no committed offset to shift");
         }
         // Saturates rather than wraps around.
         return records > 0 && from > Long.MAX_VALUE - records ? Long.MAX_VALUE : from + records;

@@ -35,7 +35,7 @@ public record MoveTargets(List<Integer> nodes, boolean isWholeTopic) {
     public Optional<String> validationError(
             List<Integer> present, Set<Integer> registered, Set<Integer> decommissioned) {
         if (nodes.isEmpty() || new HashSet<>(nodes).size() != nodes.size()) {
-            return Optional.of("replicas " + nodes + " are empty or name a node twice");
+            return Optional.of("the replica list " + nodes + " is empty or contains a node twice");
         }
         return nodes.stream()
                 .filter(node ->
@@ -43,7 +43,7 @@ public record MoveTargets(List<Integer> nodes, boolean isWholeTopic) {
                 .findFirst()
                 .map(node -> "node " + node
                         + (registered.contains(node)
-                                ? " is being decommissioned, and gets no new replicas"
+                                ? " is being decommissioned and cannot take new replicas"
                                 : " is not registered"));
     }
 
@@ -60,8 +60,8 @@ public record MoveTargets(List<Integer> nodes, boolean isWholeTopic) {
             }
         });
         return lowered.entrySet().stream()
-                .map(some -> "This lowers the replicas of " + Words.some(some.getValue()) + " from " + some.getKey()
-                        + " to " + nodes.size() + ", and deletes the others. The loss of "
+                .map(some -> "This reduces the number of replicas of " + Words.some(some.getValue()) + " from "
+                        + some.getKey() + " to " + nodes.size() + ", and deletes the other replicas. The loss of "
                         + Words.count(nodes.size(), "disk") + " then loses all records.")
                 .toList();
     }

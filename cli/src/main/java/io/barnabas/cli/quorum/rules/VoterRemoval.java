@@ -15,13 +15,13 @@ public record VoterRemoval(int node, List<Integer> voters, Set<Integer> live) {
     /** Returns why the quorum would refuse, in its words. */
     public Optional<String> validationError() {
         if (!voters.contains(node)) {
-            return Optional.of("node " + node + " does not vote in the metadata quorum");
+            return Optional.of("node " + node + " is not a voter of the metadata quorum");
         }
         List<Integer> left = left();
         return tolerated(left) < 0
                 ? Optional.of("without node " + node + " the voters would be " + left + ", of which only "
                         + left.stream().filter(live::contains).toList()
-                        + " are live: no majority. Start or add voters first")
+                        + " are live, which is not a majority. Start or add voters first")
                 : Optional.empty();
     }
 
@@ -32,7 +32,7 @@ public record VoterRemoval(int node, List<Integer> voters, Set<Integer> live) {
                 + (tolerated == 0
                         ? "stops if one more of them fails"
                         : "tolerates " + Words.count(tolerated, "more failure"))
-                + "; now it tolerates " + Math.max(0, tolerated(voters)) + ".";
+                + "; it currently tolerates " + Math.max(0, tolerated(voters)) + ".";
     }
 
     private List<Integer> left() {

@@ -102,7 +102,7 @@ class ApplyPlannerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             topics:\\n  a:\\n                             | --prune needs '...'
-            topics: {}\\n...\\n                           | the file names nothing
+            topics: {}\\n...\\n                           | the file lists no resources
             topics:\\n...\\n                              | the section is empty
             topics:\\n  a: {settigns: {}}\\n...\\n        | did you mean settings?
             """)
@@ -118,7 +118,7 @@ class ApplyPlannerTest {
         String yaml = "topics:\n  a:\n    settings:\n      retention.ms: 6048";
         FakeCluster cluster = FakeCluster.with("topics: {a: {}}");
 
-        assertThat(mistake(cluster.plan(yaml, false))).startsWith("4: ").contains("cut off");
+        assertThat(mistake(cluster.plan(yaml, false))).startsWith("4: ").contains("truncated");
         assertThat(losses(cluster.apply(yaml + "\n", false)))
                 .singleElement()
                 .asString()
@@ -288,7 +288,7 @@ class ApplyPlannerTest {
                         "schemas:\n" + subject.formatted("a", "b", "1") + subject.formatted("b", "a", "1"), false)))
                 .contains("cycle");
         assertThat(mistake(cluster.plan("schemas:\n" + subject.formatted("a", "a", "2"), false)))
-                .contains("which the file lacks");
+                .contains("which is not in the file");
         assertThat(mistake(cluster.plan("schemas:\n" + subject.formatted("a", "b", "1"), false)))
                 .startsWith("4: ")
                 .contains("does not exist");

@@ -97,19 +97,19 @@ class ConfigurationParserTest {
                                 "3: unknown key 'partitons'; did you mean partitions?",
                                 "4: replication-factor must be a whole number",
                                 "6: retention.ms: ",
-                                "7: follows belongs to one cluster",
+                                "7: follows is specific to one cluster",
                                 "8: 'segment.ms' has no value",
                                 "9: the tag !include",
-                                "10: 'a' is given twice; the first is in line 2",
+                                "10: 'a' is given twice; the first occurrence is on line 2",
                                 "11: _schemas is an internal topic",
-                                "13: storage.url belongs to one cluster",
+                                "13: storage.url is specific to one cluster",
                                 "14: listener.name.x.ssl.key.password is a secret",
-                                "17: 'queue:x' is none of",
-                                "18: 'raed' is none of",
+                                "17: 'queue:x' is not a valid resource",
+                                "18: 'raed' is not a valid operation",
                                 "19: 'allow' or 'deny' is missing",
-                                "21: 'anna' is none of",
+                                "21: 'anna' is not a valid quota entity",
                                 "22: unknown quota 'prodcue'; did you mean produce?",
-                                "26: 'XML' is none of",
+                                "26: 'XML' is not a valid schema type",
                                 "26: 'schema' must be text",
                                 "27: the section is empty",
                                 "28: unknown key 'topcs'; did you mean topics?"),
@@ -121,11 +121,11 @@ class ConfigurationParserTest {
     @CsvSource(delimiter = '|', textBlock = """
             topics:\\n\\ta: {}\\n                        | 2: invalid YAML
             topics:\\n  a: *missing\\n                   | 2: invalid YAML
-            topics:\\n  a: {}\\n  b\\0: {}\\n            | 3: YAML cannot have the character U+0000
+            topics:\\n  a: {}\\n  b\\0: {}\\n            | 3: YAML cannot contain the character U+0000
             topics:\\n  a: &a\\n    <<: *a\\n            | 3: '<<' is nested too deeply
             acls: {a: [{resource: Cluster, deny: all}]}  | 1: 'Cluster' is not a resource
             topics: [a]                                  | 1: 'topics' must have lines
-            topics:\\n  a:\\n---\\ntopics:\\n  a:\\n     | 5: topic a is given twice; the first is in line 2
+            topics:\\n  a:\\n---\\ntopics:\\n  a:\\n     | 5: topic a is given twice; the first occurrence is on line 2
             \\n# nothing\\n                              | 1: the file has none of the sections
             """)
     void aFileThatCannotBeReadHasALine(String yaml, String expected) {
@@ -168,6 +168,6 @@ class ConfigurationParserTest {
                         new ResourcePattern(ResourceType.USER, "anna", PatternType.LITERAL),
                         new AccessControlEntry("User:ben", "*", AclOperation.CREATE_TOKENS, AclPermissionType.ALLOW)));
 
-        assertThatThrownBy(() -> Export.of(cluster)).hasMessageContaining("a file cannot express");
+        assertThatThrownBy(() -> Export.of(cluster)).hasMessageContaining("the file format cannot represent");
     }
 }

@@ -33,11 +33,11 @@ class MoveTargetsTest {
         assertThat(ofTopic(2, 3, 4).validationError(List.of(3, 4), registered, decommissioned))
                 .isEmpty();
         assertThat(ofTopic(2, 3).validationError(List.of(1), registered, decommissioned))
-                .hasValue("node 3 is being decommissioned, and gets no new replicas");
+                .hasValue("node 3 is being decommissioned and cannot take new replicas");
         assertThat(ofTopic(2, 4).validationError(List.of(1), registered, decommissioned))
                 .hasValue("node 4 is not registered");
         assertThat(ofTopic(1, 1).validationError(List.of(1), registered, decommissioned))
-                .hasValue("replicas [1, 1] are empty or name a node twice");
+                .hasValue("the replica list [1, 1] is empty or contains a node twice");
     }
 
     @Test

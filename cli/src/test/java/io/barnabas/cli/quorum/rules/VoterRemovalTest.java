@@ -20,8 +20,8 @@ class VoterRemovalTest {
     @Test
     void theConsequenceCountsTheFailuresThatAreTolerated() {
         assertThat(new VoterRemoval(3, THREE, Set.of(1, 2, 3)).consequence())
-                .contains("[1, 2]", "stops if one more of them fails; now it tolerates 1");
+                .contains("[1, 2]", "stops if one more of them fails; it currently tolerates 1");
         assertThat(new VoterRemoval(4, List.of(1, 2, 3, 4), Set.of(1, 2, 3)).consequence())
-                .contains("tolerates 1 more failure; now it tolerates 0");
+                .contains("tolerates 1 more failure; it currently tolerates 0");
     }
 }
