@@ -123,7 +123,7 @@ async function main() {
   await administration()
   await admin.disconnect()
   console.log(`@confluentinc/kafka-javascript|${version} (librdkafka ${librdkafkaVersion})|produce, groups that rebalance with `
-    + 'both protocols, transactions, and the calls of its administrator')
+    + 'both protocols, transactions, and admin requests')
 }
 
 main().catch((error) => {

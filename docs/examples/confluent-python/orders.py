@@ -149,5 +149,5 @@ administration()
 protocols = "both protocols" if len(PROTOCOLS) == 2 else "the classic protocol"
 print(
     f"confluent-kafka-python|{confluent_kafka.version()[0]} (librdkafka {VERSION})|produce, a group that rebalances with "
-    f"{protocols}, transactions, and the calls of its administrator"
+    f"{protocols}, transactions, and admin requests"
 )

@@ -119,5 +119,5 @@ await transactions()
 await administration()
 await admin.close()
 const { version } = JSON.parse(await readFile(new URL('node_modules/@platformatic/kafka/package.json', import.meta.url)))
-console.log(`@platformatic/kafka|${version}|produce, groups that rebalance with both protocols, transactions, and the calls of its `
-  + 'administrator')
+console.log(`@platformatic/kafka|${version}|produce, groups that rebalance with both protocols, transactions, and admin `
+  + 'requests')

@@ -90,7 +90,7 @@ async function main() {
   await producer.disconnect()
   await admin.disconnect()
   console.log(`@confluentinc/schemaregistry|${version}|Avro, Protobuf and JSON Schema: registration, references, evolution, `
-    + 'a refused incompatible change, ids in headers')
+    + 'rejection of an incompatible change, ids in headers')
 }
 
 main().catch((error) => {

@@ -136,5 +136,5 @@ evolve("json", json_writer, json_reader, {})
 validation()
 print(
     f"confluent-kafka-python, serializers|{confluent_kafka.__version__}|Avro, Protobuf and JSON Schema: registration, references, "
-    "evolution, a refused incompatible change, ids in headers; a topic that validates"
+    "evolution, rejection of an incompatible change, ids in headers; a topic with validation"
 )
