@@ -56,12 +56,12 @@ final class ComparisonMarkdown {
 
     private static String of(Comparison comparison, String command) {
         List<String> heads = new ArrayList<>(List.of(
-                "workload", "figure", comparison.baseline(), comparison.candidate(), "ratio", "in single rounds"));
+                "Workload", "Figure", comparison.baseline(), comparison.candidate(), "Ratio", "In single rounds"));
         if (comparison.hasFloor()) {
-            heads.addAll(List.of(Comparison.FLOOR, "ratio to the floor"));
+            heads.addAll(List.of("Floor", "Ratio to the floor"));
         }
-        StringBuilder text =
-                new StringBuilder("\n    " + command + "\n\n" + line(heads) + "|---".repeat(heads.size()) + "|\n");
+        StringBuilder text = new StringBuilder(
+                "\n```sh\n" + command + "\n```\n\n" + line(heads) + "|---".repeat(heads.size()) + "|\n");
         for (String workload : comparison.workloads()) {
             String name = "`" + workload + "`";
             for (Comparison.Row row : shownRows(comparison, workload)) {

@@ -33,9 +33,11 @@ class ComparisonMarkdownTest {
 
                 <!-- bench compare -->
 
-                    barnabas bench compare --kafka-java '-Xmx1g -Xms1g'
+                ```sh
+                barnabas bench compare --kafka-java '-Xmx1g -Xms1g'
+                ```
 
-                | workload | figure | Kafka | Barnabas | ratio | in single rounds |
+                | Workload | Figure | Kafka | Barnabas | Ratio | In single rounds |
                 |---|---|---|---|---|---|
                 | `produce` | throughput, MB/s | 30.0 | 90.0 | **3.00** |  |
                 |  | acknowledged p99, ms | 5.00 | 6.00 | 1.20 |  |
@@ -73,7 +75,7 @@ class ComparisonMarkdownTest {
         assertThat(ComparisonMarkdown.replace(
                         PAGE, new Comparison("Kafka", "Barnabas", Map.of(), runs, List.of()), List.of("barnabas")))
                 .contains(
-                        "| ratio | in single rounds | floor | ratio to the floor |",
+                        "| Ratio | In single rounds | Floor | Ratio to the floor |",
                         "| throughput, MB/s | 30.0 (25.0 to 34.0) | 30.0 (25.0 to 34.0) | 1.00 |  | 60.0 | 0.50 |",
                         "| `partitions` | created and written, s | 4.00 | not measured |  |  |  |  |",
                         "- In parentheses: the lowest and highest of the 10 s slices",
