@@ -65,7 +65,7 @@
 
   <build>
     <plugins>
-      <!-- Benchmarks are compiled with the tests, and run by the command in docs/performance.md. -->
+      <!-- Benchmarks are compiled with the tests, and run by the command in docs/contribute/profile.md. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

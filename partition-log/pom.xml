@@ -45,7 +45,7 @@
         <groupId>org.xolstice.maven.plugins</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
       </plugin>
-      <!-- Benchmarks are compiled with the tests, and run by the command in docs/performance.md. -->
+      <!-- Benchmarks are compiled with the tests, and run by the command in docs/contribute/profile.md. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
