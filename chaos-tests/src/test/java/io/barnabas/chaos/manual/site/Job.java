@@ -5,7 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** A script that runs, or has run, on a machine. Its output has both streams. */
@@ -57,16 +58,19 @@ public final class Job {
     }
 
     private void end(boolean isForced) {
-        List<ProcessHandle> processes = process.descendants().toList();
-        for (ProcessHandle one : processes) {
-            if (isForced) {
-                one.destroyForcibly();
-            } else {
-                one.destroy();
+        Set<ProcessHandle> signalled = new HashSet<>();
+        // A script that has only just been started has no processes yet.
+        Site.await().until(() -> {
+            for (ProcessHandle one :
+                    process.descendants().filter(signalled::add).toList()) {
+                if (isForced) {
+                    one.destroyForcibly();
+                } else {
+                    one.destroy();
+                }
             }
-        }
-        exitCode();
-        Site.await().until(() -> processes.stream().noneMatch(ProcessHandle::isAlive));
+            return !process.isAlive() && signalled.stream().noneMatch(ProcessHandle::isAlive);
+        });
     }
 
     @Override
