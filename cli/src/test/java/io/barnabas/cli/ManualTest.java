@@ -22,7 +22,7 @@ class ManualTest {
     @Test
     void theExampleOfATestCompilesAsItStands(@TempDir Path directory) throws IOException {
         Matcher example = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(ROOT.resolve("docs/testing.md")));
+                .matcher(Files.readString(ROOT.resolve("docs/use/test-with-real-nodes.md")));
         assertThat(example.find()).isTrue();
         Path source = Files.writeString(directory.resolve("OrdersTest.java"), example.group(1));
         ByteArrayOutputStream complaints = new ByteArrayOutputStream();

@@ -1,0 +1,47 @@
+package io.barnabas.chaos.manual.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.chaos.manual.site.Commands;
+import io.barnabas.chaos.manual.site.Machine;
+import io.barnabas.chaos.manual.site.Site;
+import io.barnabas.chaos.manual.site.SiteExtension;
+import io.barnabas.chaos.manual.site.TestsPage;
+import io.barnabas.chaos.manual.site.Walk;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs the quick start. */
+@Tag("manual")
+@ExtendWith(SiteExtension.class)
+class QuickStartPagesIT {
+
+    @Test
+    @TestsPage("start/quick-start.md")
+    void oneNodeGrowsToThreeAndSurvivesAKill(Site site) throws IOException {
+        Machine machine = site.machine("node1");
+        // Stands in for the launcher of a checkout, which builds the distribution and then hands over in the same way.
+        machine.write("barnabas", "#!/bin/sh\nBARNABAS_PROGRAM=$0 exec /opt/barnabas/bin/barnabas \"$@\"\n");
+        machine.run("chmod +x barnabas");
+
+        Walk page = site.open("start/quick-start.md");
+        page.next("start").inBackgroundOn("node1");
+        page.next("topic create").on("node1");
+        page.next("tail").on("node1");
+        Commands join = page.next("--join").anyNumbers();
+        join.inBackgroundOn("node1");
+        join.inBackgroundOn("node1");
+        page.next("topic alter").on("node1");
+        // The new nodes become voters one after the other. A test, unlike a reader, could kill one in between.
+        machine.await(
+                "barnabas quorum status --output json | jq --exit-status '[.members[] | select(.role == \"voter\")] | length == 2'");
+        page.restOn("node1");
+
+        machine.stop();
+        machine.inBackground("./barnabas start");
+        assertThat(machine.await("barnabas status")).contains("3 nodes");
+        assertThat(machine.run("barnabas get orders alice")).contains("one tea");
+    }
+}
