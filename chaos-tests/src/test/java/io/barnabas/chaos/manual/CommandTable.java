@@ -115,7 +115,7 @@ final class CommandTable {
             DESTROYS | acl remove             | anna read reports                        | anna may read topic:reports
             DESTROYS | acl remove             | anna write reports                       | !no such ACL
             DESTROYS | schema delete          | orders-value                             | orders-value with 2 versions
-            DESTROYS | schema delete          | orders-value --version 1 --permanent     | version 1 of orders-value for good
+            DESTROYS | schema delete          | orders-value --version 1 --permanent     | permanently removes version 1 of orders-value
             DESTROYS | apply                  | DIR/orders.yaml --prune                  | This deletes topic archive
             DESTROYS | partition trim         | orders --before end                      | dry run
             DESTROYS | partition move         | orders --to 1                            | dry run

@@ -11,7 +11,10 @@ import picocli.CommandLine.Spec;
 /** Changes a password. */
 @Command(
         name = "passwd",
-        description = "Change a user's password without closing existing connections.",
+        description = {
+            "Change a user's password.",
+            "Existing connections stay open. New connections must use the new password."
+        },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas user passwd orders-service"})
 final class UserPasswdCommand implements Runnable {

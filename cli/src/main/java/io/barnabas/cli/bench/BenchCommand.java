@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of benchmark commands. */
 @Command(
         name = "bench",
-        description = "Measure a cluster, of Barnabas or of any other broker that speaks the Kafka protocol.",
+        description = "Benchmark a Barnabas cluster, or any other cluster that speaks the Kafka protocol.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {

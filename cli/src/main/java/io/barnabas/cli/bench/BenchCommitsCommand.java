@@ -43,8 +43,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "commits",
         description = {
-            "Commit offsets from many groups at once, each waiting for its answer before the next.",
-            "Clients are bare connections, so that they do not cost more than what is measured."
+            "Measure offset commits from many groups at once.",
+            "Each group waits for the response before it commits again. The clients are plain connections,"
+                    + " so that their own cost does not distort the result."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas bench commits --groups 256 --seconds 10"})
@@ -63,22 +64,29 @@ final class BenchCommitsCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Option(names = "--groups", defaultValue = "256", description = "Groups that commit (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--groups",
+            defaultValue = "256",
+            description = "The number of groups that commit (default: ${DEFAULT-VALUE}).")
     private int groups;
 
-    @Option(names = "--seconds", defaultValue = "10", description = "Measured time (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seconds",
+            defaultValue = "10",
+            description = "The duration of the measurement, in seconds (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
             defaultValue = "5",
-            description = "Time before it (default: ${DEFAULT-VALUE}).")
+            description = "The duration of the warm-up, in seconds (default: ${DEFAULT-VALUE}).")
     private int warmUp;
 
     @Option(
             names = "--read-offsets",
-            description = "Read __consumer_offsets meanwhile, as Burrow does, and show how many records were read.")
+            description = "Read __consumer_offsets during the test, as Burrow does, and show how many records"
+                    + " were read.")
     private boolean readsOffsets;
 
     @Override

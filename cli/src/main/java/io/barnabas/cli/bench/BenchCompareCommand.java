@@ -34,16 +34,17 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "compare",
         description = {
-            "Start three nodes of Apache Kafka and three of Barnabas in turn on this machine, have both do the "
-                    + "same, and tell the ratio of each figure. A third system, the floor, does the least that is needed to"
-                    + " acknowledge a batch after two of three nodes have synced it.",
-            "The clients are stock ones and run in this process. Apache Kafka is fetched from Maven Central "
-                    + "(needs mvn). Ratios are Barnabas' median over Kafka's. By default it runs for two to three hours, "
-                    + "and needs about 25 GB of disk.",
+            "Compare Barnabas with Apache Kafka by running the same workloads on three local nodes of each.",
+            "The systems run in turn. A third system, the floor, does the minimum that is needed to"
+                    + " acknowledge a batch after two of three nodes have synced it. The clients are the standard"
+                    + " Kafka clients and run in this process. Apache Kafka is downloaded from Maven Central, which"
+                    + " requires mvn. Each ratio is the median of Barnabas divided by the median of Kafka. By"
+                    + " default, the comparison takes two to three hours and needs about 25 GB of disk space.",
             "",
-            "Workloads: start, produce, produce-small, end-to-end-RATE, scan, failover, failover-silent, partitions, restart,"
-                    + " transactions, mixed, queue, streams, and omb:NAME, a workload of the OpenMessaging Benchmark with one"
-                    + " topic, such as omb:1-topic-16-partitions-1kb; with parameters as in produce:partitions=6:size=100:rate=5000."
+            "Workloads: start, produce, produce-small, end-to-end-RATE, scan, failover, failover-silent,"
+                    + " partitions, restart, transactions, mixed, queue, streams, and omb:NAME, a workload of the"
+                    + " OpenMessaging Benchmark with one topic, such as omb:1-topic-16-partitions-1kb. Add"
+                    + " parameters as in produce:partitions=6:size=100:rate=5000."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -85,23 +86,29 @@ final class BenchCompareCommand implements Runnable {
             paramLabel = "NAME",
             split = ",",
             defaultValue = Workload.USUAL,
-            description = "What to do, in this order (default: ${DEFAULT-VALUE}).")
+            description = "The workloads to run, in this order (default: ${DEFAULT-VALUE}).")
     private List<String> workloads;
 
-    @Option(names = "--rounds", defaultValue = "3", description = "Turns of each system (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rounds",
+            defaultValue = "3",
+            description = "The number of rounds for each system (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
             names = "--flush",
             defaultValue = "default",
-            description = "What an acknowledgement promises: default (each its own: Barnabas on disk, Kafka in the page"
-                    + " cache), sync (both on disk) or async (both in the page cache) (default: ${DEFAULT-VALUE}).")
+            description = "The durability of an acknowledged record: default (Barnabas on disk, Kafka in the"
+                    + " page cache), sync (both on disk) or async (both in the page cache) (default:"
+                    + " ${DEFAULT-VALUE}).")
     private Flush flush;
 
-    @Option(names = "--tls", description = "Let clients and nodes of both speak TLS.")
+    @Option(names = "--tls", description = "Use TLS for the clients and nodes of both systems.")
     private boolean tls;
 
-    @Option(names = "--records", description = "Records of scan and mixed, and of produce instead of a time.")
+    @Option(
+            names = "--records",
+            description = "The number of records for scan and mixed, and for produce instead of a duration.")
     private Optional<Long> records = Optional.empty();
 
     @Option(names = "--partitions", split = ",", description = "Run produce with each of these numbers of partitions.")
@@ -110,39 +117,47 @@ final class BenchCompareCommand implements Runnable {
     @Option(names = "--record-sizes", split = ",", description = "Run produce with each of these record sizes (bytes).")
     private List<Integer> sizes = List.of();
 
-    @Option(names = "--kills", description = "Kills of failover in each turn.")
+    @Option(names = "--kills", description = "The number of kills in each round of failover.")
     private Optional<Integer> kills = Optional.empty();
 
-    @Option(names = "--seconds", description = "Measured time of each timed workload (produce, end-to-end: 60).")
+    @Option(
+            names = "--seconds",
+            description = "The duration of each timed workload, in seconds (default: 60 for produce and end-to-end).")
     private Optional<Integer> seconds = Optional.empty();
 
-    @Option(names = "--rest", paramLabel = "SECONDS", description = "Rest of partitions.")
+    @Option(
+            names = "--rest",
+            paramLabel = "SECONDS",
+            description = "The idle time of the partitions workload, in seconds.")
     private Optional<Integer> rest = Optional.empty();
 
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
-            description = "Shortest warm-up of each workload; 0 for no warm-up at all (for scan: how many scans).")
+            description = "The minimum warm-up of each workload, in seconds, or 0 for no warm-up. For scan, the"
+                    + " number of warm-up scans.")
     private Optional<Integer> warmUp = Optional.empty();
 
     @Option(
             names = "--warm-up-limit",
             paramLabel = "SECONDS",
-            description = "Longest warm-up of produce and end-to-end, if the nodes still compile (default: 30).")
+            description = "The maximum warm-up of produce and end-to-end while the nodes' JIT compilers are"
+                    + " still busy, in seconds (default: 30).")
     private Optional<Integer> warmUpLimit = Optional.empty();
 
     @Option(
             names = "--first-warm-up",
             paramLabel = "SECONDS",
             defaultValue = "300",
-            description = "Longest warm-up of fresh nodes. It ends when compiling takes less than "
-                    + WarmUp.WARM_PERCENT + "%% of their CPU time (default: ${DEFAULT-VALUE}).")
+            description = "The maximum warm-up of newly started nodes, in seconds. It ends when JIT compilation"
+                    + " takes less than " + WarmUp.WARM_PERCENT + "%% of their CPU time (default: ${DEFAULT-VALUE}).")
     private int firstWarmUp;
 
     @Option(
             names = "--floor-seconds",
             paramLabel = "SECONDS",
-            description = "Measure the floor for at most this time in each workload; 0 leaves it out, as --tls does.")
+            description = "Measure the floor for at most this many seconds in each workload. 0 skips the floor,"
+                    + " as does --tls.")
     private int floorSeconds = Integer.MAX_VALUE;
 
     @Mixin
@@ -151,21 +166,21 @@ final class BenchCompareCommand implements Runnable {
     @Option(
             names = "--earlier",
             paramLabel = "DIR",
-            description = "An unpacked distribution of another release, to compare with in place of Kafka.")
+            description = "An unpacked distribution of another Barnabas release to compare with, instead of Kafka.")
     private Optional<Path> earlier = Optional.empty();
 
     @Option(
             names = "--markdown",
             paramLabel = "FILE",
-            description = "Also put a table of the main figures into this page, between the lines"
-                    + " '<!-- bench compare -->' and '<!-- end of bench compare -->'.")
+            description = "Also write a table of the main figures to this Markdown file, between the lines '<!--"
+                    + " bench compare -->' and '<!-- end of bench compare -->'.")
     private Optional<Path> markdown = Optional.empty();
 
     @Option(
             names = "--limit",
-            description =
-                    "Show the throughput of produce also as a share of what this machine allows: the same producers"
-                            + " against a broker that keeps nothing, or the disk if that is slower.")
+            description = "Also show the throughput of produce as a share of this machine's limit. The limit is"
+                    + " the throughput of the same producers against a broker that stores nothing, or of the"
+                    + " disk if that is lower.")
     private boolean limit;
 
     @Option(names = "--keep", description = "Keep the nodes' data and logs.")
@@ -174,38 +189,42 @@ final class BenchCompareCommand implements Runnable {
     @Option(
             names = "--port",
             defaultValue = "23092",
-            description = "The first node's port, or the next free one (default: ${DEFAULT-VALUE}).")
+            description = "The port of the first node; if it is in use, the next free port is used (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int port;
 
-    @Option(names = "--kafka-version", paramLabel = "VERSION", description = "Which Kafka (default: the clients').")
+    @Option(
+            names = "--kafka-version",
+            paramLabel = "VERSION",
+            description = "The version of Apache Kafka (default: the version of the clients).")
     private String kafkaVersion = AppInfoParser.getVersion();
 
     @Option(
             names = "--kafka-java",
             paramLabel = "OPTIONS",
             defaultValue = KAFKA_JAVA,
-            description = "Java options of Kafka's nodes (default: ${DEFAULT-VALUE}).")
+            description = "The JVM options of the Kafka brokers (default: ${DEFAULT-VALUE}).")
     private String kafkaJava;
 
-    @Option(names = "--kafka-config", paramLabel = "KEY=VALUE", description = "A setting of Kafka's nodes.")
+    @Option(names = "--kafka-config", paramLabel = "KEY=VALUE", description = "A setting for the Kafka brokers.")
     private Map<String, String> kafkaConfig = new LinkedHashMap<>();
 
-    @Option(names = "--barnabas-config", paramLabel = "KEY=VALUE", description = "A setting of Barnabas' nodes.")
+    @Option(names = "--barnabas-config", paramLabel = "KEY=VALUE", description = "A setting for the Barnabas nodes.")
     private Map<String, String> barnabasConfig = new LinkedHashMap<>();
 
     @Override
     public void run() {
         if (rounds < 1) {
-            throw new ParameterException(spec.commandLine(), "--rounds begins at 1");
+            throw new ParameterException(spec.commandLine(), "--rounds must be at least 1");
         }
         if (firstWarmUp < 0 || floorSeconds < 0) {
-            throw new ParameterException(spec.commandLine(), "--first-warm-up and --floor-seconds begin at 0");
+            throw new ParameterException(spec.commandLine(), "--first-warm-up and --floor-seconds cannot be negative");
         }
         List<Workload> planned = planned();
         markdown.ifPresent(page -> {
             if (!ComparisonMarkdown.hasPlace(read(page))) {
-                throw new CommandFailedException(page + " has no line " + ComparisonMarkdown.BEGIN.strip() + " and one "
-                        + ComparisonMarkdown.END.strip() + " after it");
+                throw new CommandFailedException(page + " must contain the line " + ComparisonMarkdown.BEGIN.strip()
+                        + ", followed by the line " + ComparisonMarkdown.END.strip());
             }
         });
         switch (flush) {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 /** Measures the throughput of reading a topic. */
 @Command(
         name = "consume",
-        description = "Read a topic from beginning to end, as fast as possible.",
+        description = "Measure how fast consumers can read a topic from beginning to end.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
@@ -25,31 +25,37 @@ final class BenchConsumeCommand implements Runnable {
             names = "--fill",
             paramLabel = "RECORDS",
             defaultValue = "0",
-            description = "Number of records to send first (default: ${DEFAULT-VALUE}).")
+            description = "The number of records to send first (default: ${DEFAULT-VALUE}).")
     private long fill;
 
-    @Option(names = "--record-size", defaultValue = "1000", description = "Bytes of each (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--record-size",
+            defaultValue = "1000",
+            description = "The size of each record, in bytes (default: ${DEFAULT-VALUE}).")
     private int recordSize;
 
     @Option(
             names = "--consumers",
             defaultValue = "1",
-            description = "Consumers, which share the partitions (default: ${DEFAULT-VALUE}).")
+            description = "The number of consumers, which share the partitions (default: ${DEFAULT-VALUE}).")
     private int consumers;
 
     @Option(
             names = "--warm-up",
             paramLabel = "SCANS",
             defaultValue = "1",
-            description = "How often to read everything before it counts (default: ${DEFAULT-VALUE}).")
+            description = "The number of full reads before the measurement (default: ${DEFAULT-VALUE}).")
     private int warmUp;
 
-    @Option(names = "--scans", defaultValue = "3", description = "How often it counts (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--scans",
+            defaultValue = "3",
+            description = "The number of measured full reads (default: ${DEFAULT-VALUE}).")
     private int scans;
 
     @Override
     public void run() {
-        bench.require(consumers > 0 && scans > 0 && warmUp >= 0, "--consumers and --scans begin at 1");
+        bench.require(consumers > 0 && scans > 0 && warmUp >= 0, "--consumers and --scans must be at least 1");
         bench.tell(
                 fill,
                 recordSize,

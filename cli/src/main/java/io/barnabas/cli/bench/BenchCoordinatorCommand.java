@@ -25,8 +25,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "coordinator",
         description = {
-            "Kill the coordinator of a group that commits all the time, and time until every member commits again.",
-            "The command of --kill runs in a shell with the coordinator's node id in $NODE."
+            "Kill the coordinator of a group that commits continuously, and measure the time until every"
+                    + " member commits again.",
+            "The --kill command runs in a shell with the coordinator's node id in $NODE."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas bench coordinator --kill 'kill -9 $(cat my-cluster/node-$NODE/node.pid)'"
@@ -44,22 +45,29 @@ final class BenchCoordinatorCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Option(names = "--kill", paramLabel = "COMMAND", required = true, description = "What kills node $NODE.")
+    @Option(
+            names = "--kill",
+            paramLabel = "COMMAND",
+            required = true,
+            description = "A shell command that kills node $NODE.")
     private String kill;
 
-    @Option(names = "--members", defaultValue = "3", description = "Members (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--members",
+            defaultValue = "3",
+            description = "The number of group members (default: ${DEFAULT-VALUE}).")
     private int members;
 
     @Option(
             names = "--protocol",
             defaultValue = "classic",
-            description = "classic or consumer (default: ${DEFAULT-VALUE}).")
+            description = "The group protocol: classic or consumer (default: ${DEFAULT-VALUE}).")
     private String protocol;
 
     @Option(
             names = "--seconds",
             defaultValue = "30",
-            description = "How long commits go on after the kill (default: ${DEFAULT-VALUE}).")
+            description = "How long to keep committing after the kill, in seconds (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     private final Map<Thread, AtomicLong> lastCommit = new ConcurrentHashMap<>();

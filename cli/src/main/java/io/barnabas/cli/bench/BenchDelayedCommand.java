@@ -12,9 +12,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "delayed",
         description = {
-            "Start three nodes on this machine, schedule records for the next 30 days, and kill the leader of the schedule.",
-            "Reports the leader's live heap before and after, the growth of its files, and the time from the kill to the next"
-                    + " delivery. Needs a JDK with jcmd."
+            "Measure delayed delivery on three local nodes by scheduling records for the next 30 days and"
+                    + " killing the schedule's leader.",
+            "The command reports the leader's live heap before and after, the growth of its files, and the"
+                    + " time from the kill to the next delivery. It needs a JDK with jcmd."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -34,25 +35,29 @@ final class BenchDelayedCommand implements Runnable {
     @Mixin
     private WorkDirectory work;
 
-    @Option(names = "--records", defaultValue = "1000000", description = "Waiting records (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--records",
+            defaultValue = "1000000",
+            description = "The number of delayed records (default: ${DEFAULT-VALUE}).")
     private long records;
 
     @Option(
             names = "--record-size",
             defaultValue = "100",
-            description = "Bytes of each value (default: ${DEFAULT-VALUE}).")
+            description = "The size of each value, in bytes (default: ${DEFAULT-VALUE}).")
     private int recordSize;
 
     @Option(
             names = "--port",
             defaultValue = "23092",
-            description = "The first node's port, or the next free one (default: ${DEFAULT-VALUE}).")
+            description = "The port of the first node; if it is in use, the next free port is used (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int port;
 
     @Override
     public void run() {
         if (records < 1 || recordSize < 1) {
-            throw new ParameterException(spec.commandLine(), "--records and --record-size begin at 1");
+            throw new ParameterException(spec.commandLine(), "--records and --record-size must be at least 1");
         }
         report.tell(spec.commandLine().getOut(), DelayedRun.run(work.forRun(), port, records, recordSize));
     }

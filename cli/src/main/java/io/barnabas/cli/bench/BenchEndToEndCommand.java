@@ -11,8 +11,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "end-to-end",
         description = {
-            "Send records at a fixed rate with acks=all, and time each until a consumer has it.",
-            "Time counts from when a record was due, so that a stall counts for all records that it holds up."
+            "Measure the latency from producer to consumer, at a fixed rate and with acks=all.",
+            "Latency is measured from the time at which a record was due to be sent, so a stall counts for"
+                    + " every record that it delays."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -26,7 +27,10 @@ final class BenchEndToEndCommand implements Runnable {
     @Mixin
     private BenchRun bench;
 
-    @Option(names = "--rate", defaultValue = "300", description = "Records a second (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rate",
+            defaultValue = "300",
+            description = "The number of records per second (default: ${DEFAULT-VALUE}).")
     private double rate;
 
     @Mixin
@@ -35,7 +39,10 @@ final class BenchEndToEndCommand implements Runnable {
     @Mixin
     private ProducerOptions producer;
 
-    @Option(names = "--linger", defaultValue = "0", description = "Milliseconds (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--linger",
+            defaultValue = "0",
+            description = "The producer's linger.ms, in milliseconds (default: ${DEFAULT-VALUE}).")
     private int linger;
 
     @Override

@@ -15,10 +15,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "failover",
         description = {
-            "Kill a node while records are sent steadily to a partition that it leads, or transactions are committed that"
-                    + " it coordinates, and tell for how long none is acknowledged.",
-            "Wait until all replicas are in sync again, and repeat. The commands run in a shell with the node's id in"
-                    + " $NODE; that of --restart must return."
+            "Measure how long writes stall when a partition leader or transaction coordinator is killed.",
+            "After each kill, the benchmark waits until all replicas are in sync again. The --kill and"
+                    + " --restart commands run in a shell with the node's id in $NODE. The --restart command must"
+                    + " return."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -40,31 +40,39 @@ final class BenchFailoverCommand implements Runnable {
     @Mixin
     private BenchReport report;
 
-    @Option(names = "--kill", paramLabel = "COMMAND", required = true, description = "What kills node $NODE.")
+    @Option(
+            names = "--kill",
+            paramLabel = "COMMAND",
+            required = true,
+            description = "A shell command that kills node $NODE.")
     private String kill;
 
-    @Option(names = "--restart", paramLabel = "COMMAND", required = true, description = "What starts it again.")
+    @Option(
+            names = "--restart",
+            paramLabel = "COMMAND",
+            required = true,
+            description = "A shell command that starts node $NODE again.")
     private String restart;
 
     @Option(
             names = "--victim",
             defaultValue = "leader",
-            description = "leader: of a partition that takes records; coordinator: of a producer that commits"
-                    + " transactions (default: ${DEFAULT-VALUE}).")
+            description = "The node to kill: leader (of a partition that receives records) or coordinator (of a"
+                    + " producer that commits transactions) (default: ${DEFAULT-VALUE}).")
     private FailoverBench.Victim victim;
 
     @Option(
             names = "--kills",
             paramLabel = "N",
             defaultValue = "5",
-            description = "How often (default: ${DEFAULT-VALUE}).")
+            description = "The number of kills (default: ${DEFAULT-VALUE}).")
     private int kills;
 
     @Option(
             names = "--interval",
             paramLabel = "MS",
             defaultValue = "5",
-            description = "Time between two records (default: ${DEFAULT-VALUE}).")
+            description = "The time between two records, in milliseconds (default: ${DEFAULT-VALUE}).")
     private int intervalMs;
 
     @Option(
@@ -72,7 +80,8 @@ final class BenchFailoverCommand implements Runnable {
             paramLabel = "TIME",
             defaultValue = "2s",
             converter = Durations.Converter.class,
-            description = "Time in sync before a kill, and watched after it (default: ${DEFAULT-VALUE}).")
+            description = "How long to run in sync before each kill, and to keep measuring after it (default:"
+                    + " ${DEFAULT-VALUE}).")
     private Duration calm;
 
     @Option(
@@ -80,14 +89,14 @@ final class BenchFailoverCommand implements Runnable {
             paramLabel = "TIME",
             defaultValue = "30s",
             converter = Durations.Converter.class,
-            description = "The producer's request.timeout.ms. It waits this long for a silent node, so lower it to see"
-                    + " the cluster's own time (default: ${DEFAULT-VALUE}).")
+            description = "The producer's request.timeout.ms. The producer waits this long for an unresponsive"
+                    + " node, so lower it to measure the cluster's own failover time (default: ${DEFAULT-VALUE}).")
     private Duration requestTimeout;
 
     @Override
     public void run() {
         if (kills < 1 || intervalMs < 1) {
-            throw new ParameterException(spec.commandLine(), "--kills and --interval begin at 1");
+            throw new ParameterException(spec.commandLine(), "--kills and --interval must be at least 1");
         }
         FailoverBench.NodeFaults faults = new FailoverBench.NodeFaults() {
             @Override

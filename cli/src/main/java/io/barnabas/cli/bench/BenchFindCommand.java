@@ -13,8 +13,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "find",
         description = {
-            "Fill a topic that has key filters, and time searches for rare keys beside a full scan. Only for Barnabas.",
-            "Also measure the latency of a producer, alone and during full scans."
+            "Fill a topic that has key filters, and compare the time of searches for rare keys with a full scan.",
+            "The command also measures the latency of a producer, alone and during full scans. It works"
+                    + " only with Barnabas."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas bench find --gigabytes 10"})
@@ -32,17 +33,23 @@ final class BenchFindCommand implements Runnable {
     @Mixin
     private BenchReport report;
 
-    @Option(names = "--gigabytes", defaultValue = "1", description = "The topic's size (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--gigabytes",
+            defaultValue = "1",
+            description = "The size of the topic, in gigabytes (default: ${DEFAULT-VALUE}).")
     private double gigabytes;
 
-    @Option(names = "--partitions", defaultValue = "4", description = "How many (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--partitions",
+            defaultValue = "4",
+            description = "The number of partitions (default: ${DEFAULT-VALUE}).")
     private int partitions;
 
     @Option(
             names = "--record-size",
             paramLabel = "BYTES",
             defaultValue = "1000",
-            description = "The size of each value (default: ${DEFAULT-VALUE}).")
+            description = "The size of each value, in bytes (default: ${DEFAULT-VALUE}).")
     private int recordSize;
 
     @Override
@@ -50,8 +57,8 @@ final class BenchFindCommand implements Runnable {
         if (gigabytes < 0.01 || partitions < 1 || recordSize < MIN_RECORD_BYTES || recordSize > MAX_RECORD_BYTES) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--gigabytes takes 0.01 or more, --partitions 1 or more, and --record-size " + MIN_RECORD_BYTES
-                            + " to " + MAX_RECORD_BYTES);
+                    "--gigabytes must be at least 0.01, --partitions at least 1, and --record-size between "
+                            + MIN_RECORD_BYTES + " and " + MAX_RECORD_BYTES);
         }
         FindBench bench = new FindBench(cluster, (long) (gigabytes * 1e9 / recordSize), recordSize, partitions);
         report.tell(spec.commandLine().getOut(), bench.run());

@@ -15,9 +15,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "limit",
         description = {
-            "Tell what this machine allows, without a cluster: how fast its disk syncs, and how fast a producer sends to a"
-                    + " broker that keeps nothing.",
-            "Compare other results with it."
+            "Measure the limits of this machine without a cluster.",
+            "The command measures how fast the disk syncs, and how fast a producer can send to a broker"
+                    + " that stores nothing. Use the results as a baseline for other benchmarks."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas bench limit --dir /var/lib/barnabas"})
@@ -30,13 +30,14 @@ final class BenchLimitCommand implements Runnable {
             names = "--dir",
             paramLabel = "DIR",
             defaultValue = ".",
-            description = "On the disk to measure (default: the current directory).")
+            description = "A directory on the disk to measure (default: the current directory).")
     private Path directory;
 
     @Option(
             names = "--seconds",
             defaultValue = "5",
-            description = "For each figure of the disk, and to warm up (default: ${DEFAULT-VALUE}).")
+            description = "The duration of each disk measurement and of the warm-up, in seconds (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Mixin

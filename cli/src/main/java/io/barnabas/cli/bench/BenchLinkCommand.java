@@ -19,11 +19,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "link",
         description = {
-            "Start a source and a standby cluster on this machine, and have a link and MirrorMaker 2 copy the same topic in"
-                    + " turn.",
-            "The first third of each copy is the warm-up. Every copy is read back and compared with the source. MirrorMaker is"
-                    + " fetched from Maven Central (needs mvn). By default it runs for about three minutes, and needs 5 GB of"
-                    + " disk."
+            "Compare a link with MirrorMaker 2 by copying the same topic between two local clusters with each.",
+            "The first third of each copy is the warm-up. Every copy is read back and compared with the"
+                    + " source. MirrorMaker is downloaded from Maven Central, which requires mvn. By default it runs"
+                    + " for about three minutes, and needs 5 GB of disk."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -46,52 +45,57 @@ final class BenchLinkCommand implements Runnable {
     @Mixin
     private WorkDirectory work;
 
-    @Option(names = "--rounds", defaultValue = "2", description = "Turns of each (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rounds",
+            defaultValue = "2",
+            description = "The number of rounds for each system (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
             names = "--records",
             defaultValue = "2000000",
-            description = "Records of the topic (default: ${DEFAULT-VALUE}).")
+            description = "The number of records in the topic (default: ${DEFAULT-VALUE}).")
     private long records;
 
     @Option(
             names = "--record-size",
             defaultValue = "1000",
-            description = "Bytes of each value (default: ${DEFAULT-VALUE}).")
+            description = "The size of each value, in bytes (default: ${DEFAULT-VALUE}).")
     private int recordSize;
 
     @Option(
             names = "--partitions",
             defaultValue = "6",
-            description = "Partitions of the topic (default: ${DEFAULT-VALUE}).")
+            description = "The number of partitions (default: ${DEFAULT-VALUE}).")
     private int partitions;
 
     @Option(
             names = "--compression",
             defaultValue = "none",
-            description = "The codec of the source's batches and of MirrorMaker's: none, gzip, snappy, lz4 or zstd"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "The compression codec of the source's batches and of MirrorMaker's producer: none,"
+                    + " gzip, snappy, lz4 or zstd (default: ${DEFAULT-VALUE}).")
     private String compression;
 
     @Option(
             names = "--standby-nodes",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Nodes of the standby cluster; the source has one (default: ${DEFAULT-VALUE}).")
+            description = "The number of nodes in the standby cluster; the source has one node (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int standbyNodes;
 
     @Option(
             names = "--port",
             defaultValue = "23092",
-            description = "The source's port, or the next free one (default: ${DEFAULT-VALUE}).")
+            description = "The port of the source; if it is in use, the next free port is used (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int port;
 
     @Option(
             names = "--mirrormaker-version",
             paramLabel = "VERSION",
             defaultValue = "4.3.2",
-            description = "Which MirrorMaker (default: ${DEFAULT-VALUE}).")
+            description = "The version of MirrorMaker (default: ${DEFAULT-VALUE}).")
     private String version;
 
     @Option(
@@ -104,7 +108,7 @@ final class BenchLinkCommand implements Runnable {
     public void run() {
         if (rounds < 1 || records < 1 || recordSize < 1 || partitions < 1) {
             throw new ParameterException(
-                    spec.commandLine(), "--rounds, --records, --record-size and --partitions begin at 1");
+                    spec.commandLine(), "--rounds, --records, --record-size and --partitions must be at least 1");
         }
         if (standbyNodes < 1 || standbyNodes > MOST_NODES) {
             throw new ParameterException(spec.commandLine(), "--standby-nodes must be from 1 to " + MOST_NODES);

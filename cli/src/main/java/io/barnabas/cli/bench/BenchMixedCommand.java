@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "mixed",
         description = {
-            "Send records at a fixed rate from several producers and time them, while a consumer reads the backlog of"
-                    + " the same topic as fast as it can, over and over."
+            "Measure the latency of producers at a fixed rate while a consumer repeatedly reads the"
+                    + " topic's backlog at full speed."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas bench mixed --partitions 6 --producers 3 --rate 1000 --fill 500000"})
@@ -24,16 +24,19 @@ final class BenchMixedCommand implements Runnable {
             names = "--fill",
             paramLabel = "RECORDS",
             defaultValue = "500000",
-            description = "Number of records to send first, for the backlog (default: ${DEFAULT-VALUE}).")
+            description = "The number of records to send first, as the backlog (default: ${DEFAULT-VALUE}).")
     private long fill;
 
-    @Option(names = "--producers", defaultValue = "3", description = "Producers (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--producers",
+            defaultValue = "3",
+            description = "The number of producers (default: ${DEFAULT-VALUE}).")
     private int producers;
 
     @Option(
             names = "--rate",
             defaultValue = "1000",
-            description = "Records a second, all producers together (default: ${DEFAULT-VALUE}).")
+            description = "The total number of records per second from all producers (default: ${DEFAULT-VALUE}).")
     private double rate;
 
     @Mixin

@@ -11,9 +11,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "move",
         description = {
-            "Send records at a fixed rate with acks=all, run a command that makes their partitions move, and tell the latency"
-                    + " before, during and after the moves.",
-            "The command runs in a shell, and must return at once."
+            "Measure produce latency before, during and after partition moves, at a fixed rate and with acks=all.",
+            "The --change command runs in a shell and must return immediately."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -30,21 +29,27 @@ final class BenchMoveCommand implements Runnable {
             names = "--change",
             paramLabel = "COMMAND",
             required = true,
-            description = "What makes partitions move, such as adding a node.")
+            description = "A shell command that causes partitions to move, for example by adding a node.")
     private String change;
 
-    @Option(names = "--rate", defaultValue = "1000", description = "Records a second (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rate",
+            defaultValue = "1000",
+            description = "The number of records per second (default: ${DEFAULT-VALUE}).")
     private double rate;
 
-    @Option(names = "--record-size", defaultValue = "1000", description = "Bytes (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--record-size",
+            defaultValue = "1000",
+            description = "The size of each record, in bytes (default: ${DEFAULT-VALUE}).")
     private int recordSize;
 
     @Option(
             names = "--fill",
             paramLabel = "N",
             defaultValue = "0",
-            description =
-                    "Records that the topic gets first, so that there is something to copy (default: ${DEFAULT-VALUE}).")
+            description = "The number of records to send first, so that the moves have data to copy (default:"
+                    + " ${DEFAULT-VALUE}).")
     private long fill;
 
     @Option(
@@ -52,15 +57,15 @@ final class BenchMoveCommand implements Runnable {
             paramLabel = "TIME",
             defaultValue = "20s",
             converter = Durations.Converter.class,
-            description =
-                    "Time of the warm-up, before the change, and after the last move (default: ${DEFAULT-VALUE}).")
+            description = "The duration of the warm-up, and of the measurements before the change and after the"
+                    + " last move (default: ${DEFAULT-VALUE}).")
     private Duration calm;
 
     @Override
     public void run() {
         bench.require(
                 rate > 0 && recordSize > 0 && fill >= 0,
-                "--rate and --record-size have to be above 0, and --fill not below");
+                "--rate and --record-size must be greater than 0, and --fill cannot be negative");
         MoveBench.Settings settings = new MoveBench.Settings(rate, recordSize, calm, Duration.ofMinutes(5));
         bench.tell(
                 fill,

@@ -17,8 +17,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "partitions",
         description = {
-            "Make topics of many partitions and write one record to each; tell how long it took.",
-            "With --pids and --rest, also what the nodes use when nothing happens, in the second half of that time."
+            "Measure how long it takes to create many partitions and write one record to each.",
+            "With --pids and --rest, the command also measures the resource usage of the idle nodes during"
+                    + " the second half of the idle time."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -42,13 +43,16 @@ final class BenchPartitionsCommand implements Runnable {
     @Mixin
     private BenchReport report;
 
-    @Option(names = "--partitions", defaultValue = "1000", description = "How many (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--partitions",
+            defaultValue = "1000",
+            description = "The number of partitions (default: ${DEFAULT-VALUE}).")
     private int partitions;
 
     @Option(
             names = "--replication-factor",
             defaultValue = "3",
-            description = "Replicas of each; -1 for the cluster's default (default: ${DEFAULT-VALUE}).")
+            description = "The replication factor, or -1 for the cluster's default (default: ${DEFAULT-VALUE}).")
     private short replicationFactor;
 
     @Option(
@@ -56,21 +60,20 @@ final class BenchPartitionsCommand implements Runnable {
             paramLabel = "TIME",
             defaultValue = "0s",
             converter = Durations.Converter.class,
-            description = "How long to leave the nodes alone afterwards (default: ${DEFAULT-VALUE}).")
+            description = "How long to leave the nodes idle afterwards (default: ${DEFAULT-VALUE}).")
     private Duration rest;
 
     @Option(
             names = "--topics",
             defaultValue = "1",
-            description = "Topics that share the partitions (default: ${DEFAULT-VALUE}).")
+            description = "The number of topics that share the partitions (default: ${DEFAULT-VALUE}).")
     private int topics;
 
     @Option(
             names = "--kill",
             paramLabel = "COMMAND",
-            description =
-                    "A shell command that kills node $NODE. It runs at the end, to measure when all partitions serve"
-                            + " again. The node is not restarted.")
+            description = "A shell command that kills node $NODE. It runs at the end, to measure how soon all"
+                    + " partitions are available again. The node is not restarted.")
     private Optional<String> kill = Optional.empty();
 
     @Option(names = "--keep", description = "Do not delete the topics afterwards.")
@@ -79,13 +82,15 @@ final class BenchPartitionsCommand implements Runnable {
     @Override
     public void run() {
         if (partitions < 1) {
-            throw new ParameterException(spec.commandLine(), "--partitions takes 1 or more, not " + partitions);
+            throw new ParameterException(spec.commandLine(), "--partitions must be at least 1, not " + partitions);
         }
         if (topics < 1 || topics > partitions) {
-            throw new ParameterException(spec.commandLine(), "--topics takes 1 to " + partitions + ", not " + topics);
+            throw new ParameterException(
+                    spec.commandLine(), "--topics must be between 1 and " + partitions + ", not " + topics);
         }
         if (!rest.isZero() && !nodes.areKnown()) {
-            throw new ParameterException(spec.commandLine(), "--rest measures the nodes' processes; name them: --pids");
+            throw new ParameterException(
+                    spec.commandLine(), "--rest measures the nodes' processes; specify them with --pids");
         }
         PartitionsBench.Settings settings = new PartitionsBench.Settings(
                 partitions,

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 /** Measures the throughput and latency of producers. */
 @Command(
         name = "produce",
-        description = "Send records as fast as possible or at a rate; tell throughput and times of acknowledgements.",
+        description = "Measure produce throughput and acknowledgement latency, at full speed or at a fixed rate.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
@@ -27,51 +27,66 @@ final class BenchProduceCommand implements Runnable {
     @Mixin
     private BenchRun bench;
 
-    @Option(names = "--records", defaultValue = "500000", description = "Measured (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--records",
+            defaultValue = "500000",
+            description = "The number of records to measure (default: ${DEFAULT-VALUE}).")
     private long records;
 
-    @Option(names = "--seconds", description = "Measure for this time instead of a number of --records.")
+    @Option(names = "--seconds", description = "Measure for this many seconds instead of a number of --records.")
     private Optional<Integer> seconds = Optional.empty();
 
-    @Option(names = "--record-size", defaultValue = "1000", description = "Bytes of each (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--record-size",
+            defaultValue = "1000",
+            description = "The size of each record, in bytes (default: ${DEFAULT-VALUE}).")
     private int recordSize;
 
     @Option(
             names = "--throughput",
             paramLabel = "N",
             defaultValue = "-1",
-            description = "Records a second in all; -1 for as fast as possible (default: ${DEFAULT-VALUE}).")
+            description = "The total number of records per second, or -1 for no limit (default: ${DEFAULT-VALUE}).")
     private double throughput;
 
-    @Option(names = "--producers", defaultValue = "1", description = "Producers (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--producers",
+            defaultValue = "1",
+            description = "The number of producers (default: ${DEFAULT-VALUE}).")
     private int producers;
 
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
             defaultValue = "5",
-            description = "Time before it counts (default: ${DEFAULT-VALUE}).")
+            description = "The duration of the warm-up, in seconds (default: ${DEFAULT-VALUE}).")
     private int warmUp;
 
-    @Option(names = "--acks", defaultValue = "all", description = "0, 1 or all (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--acks",
+            defaultValue = "all",
+            description = "The producer's acks setting: 0, 1 or all (default: ${DEFAULT-VALUE}).")
     private String acks;
 
     @Mixin
     private ProducerOptions producer;
 
-    @Option(names = "--linger", defaultValue = "5", description = "Milliseconds (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--linger",
+            defaultValue = "5",
+            description = "The producer's linger.ms, in milliseconds (default: ${DEFAULT-VALUE}).")
     private int linger;
 
     @Option(
             names = "--compression",
             defaultValue = "none",
-            description = "none, gzip, snappy, lz4 or zstd (default: ${DEFAULT-VALUE}).")
+            description = "The compression codec: none, gzip, snappy, lz4 or zstd (default: ${DEFAULT-VALUE}).")
     private String compression;
 
     @Option(
             names = "--schema-id",
             paramLabel = "ID",
-            description = "Begin each value with this id, for a topic that validates schemas.")
+            description = "Start each value with this schema id, for a topic that validates schemas.")
     private Optional<Integer> schemaId = Optional.empty();
 
     @Override
@@ -79,7 +94,7 @@ final class BenchProduceCommand implements Runnable {
         bench.require(List.of("0", "1", "all").contains(acks), "--acks takes 0, 1 or all, not " + acks);
         bench.require(
                 records > 0 && recordSize >= 0 && producers > 0 && warmUp >= 0,
-                "records and producers begin at 1, sizes and times at 0");
+                "the numbers of records and producers must be at least 1, and sizes and times cannot be negative");
         bench.require(seconds.orElse(1) > 0, "--seconds must be above 0");
         ProduceBench.Settings settings = new ProduceBench.Settings(
                 seconds.isPresent() ? 0 : records,

@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "queue",
         description = {
-            "Let the members of a share group empty a topic, time records to them at a rate, and kill one that holds"
-                    + " records: tells how many they take, how long a record takes, and when another has what the dead one held."
+            "Measure the throughput and latency of a share group, and how soon the records of a killed"
+                    + " member are redelivered."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas bench queue --consumers 10"})
@@ -20,13 +20,22 @@ final class BenchQueueCommand implements Runnable {
     @Mixin
     private BenchRun bench;
 
-    @Option(names = "--consumers", defaultValue = "10", description = "Members (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--consumers",
+            defaultValue = "10",
+            description = "The number of group members (default: ${DEFAULT-VALUE}).")
     private int consumers;
 
-    @Option(names = "--records", defaultValue = "200000", description = "Records to take (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--records",
+            defaultValue = "200000",
+            description = "The number of records to consume (default: ${DEFAULT-VALUE}).")
     private int records;
 
-    @Option(names = "--rate", defaultValue = "300", description = "Timed records a second (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rate",
+            defaultValue = "300",
+            description = "The number of records per second while latency is measured (default: ${DEFAULT-VALUE}).")
     private double rate;
 
     @Mixin

@@ -19,8 +19,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "rebalance",
         description = {
-            "Time a consumer group: gathering, one member more, one member less.",
-            "A time ends when every partition belongs to exactly one member and all have their share."
+            "Measure how long a consumer group takes to form, and to rebalance when a member joins or leaves.",
+            "A measurement ends when every partition is assigned to exactly one member and every member"
+                    + " has its share."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas bench rebalance --members 3,30,100 --protocol consumer"})
@@ -39,25 +40,25 @@ final class BenchRebalanceCommand implements Runnable {
             names = "--members",
             split = ",",
             defaultValue = "3,30,100",
-            description = "Sizes of the group (default: ${DEFAULT-VALUE}).")
+            description = "The group sizes to measure (default: ${DEFAULT-VALUE}).")
     private List<Integer> sizes;
 
     @Option(
             names = "--protocol",
             defaultValue = "classic",
-            description = "classic or consumer (default: ${DEFAULT-VALUE}).")
+            description = "The group protocol: classic or consumer (default: ${DEFAULT-VALUE}).")
     private String protocol;
 
     @Option(
             names = "--rounds",
             defaultValue = "3",
-            description = "Times that a member joins and leaves (default: ${DEFAULT-VALUE}).")
+            description = "The number of times that a member joins and leaves (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
             names = "--partitions",
             defaultValue = "120",
-            description = "Partitions of the topic (default: ${DEFAULT-VALUE}).")
+            description = "The number of partitions (default: ${DEFAULT-VALUE}).")
     private int partitions;
 
     @Override

@@ -29,13 +29,13 @@ final class BenchReport {
     @Mixin
     private Output output;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Also write everything that was measured as JSON.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write all measurements to this file as JSON.")
     private Optional<Path> json = Optional.empty();
 
     @Option(
             names = "--html",
             paramLabel = "FILE",
-            description = "Also write an HTML page with tables and plots, in a single file.")
+            description = "Also write a self-contained HTML page with tables and charts to this file.")
     private Optional<Path> html = Optional.empty();
 
     void tell(PrintWriter out, Measurement measurement) {

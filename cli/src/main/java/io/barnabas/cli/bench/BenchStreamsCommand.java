@@ -9,10 +9,7 @@ import picocli.CommandLine.Option;
 /** Measures the throughput of a Kafka Streams application. */
 @Command(
         name = "streams",
-        description = {
-            "Let a Kafka Streams application with a state store get through a topic, and tell how many records it"
-                    + " processes in a second."
-        },
+        description = {"Measure the throughput of a Kafka Streams application that has a state store."},
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas bench streams --partitions 4 --guarantee at_least_once"})
 final class BenchStreamsCommand implements Runnable {
@@ -20,19 +17,28 @@ final class BenchStreamsCommand implements Runnable {
     @Mixin
     private BenchRun bench;
 
-    @Option(names = "--records", defaultValue = "300000", description = "How many (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--records",
+            defaultValue = "300000",
+            description = "The number of records in the topic (default: ${DEFAULT-VALUE}).")
     private int records;
 
-    @Option(names = "--record-size", defaultValue = "100", description = "Bytes of each (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--record-size",
+            defaultValue = "100",
+            description = "The size of each record, in bytes (default: ${DEFAULT-VALUE}).")
     private int size;
 
     @Option(
             names = "--guarantee",
             defaultValue = "exactly_once_v2",
-            description = "at_least_once or exactly_once_v2 (default: ${DEFAULT-VALUE}).")
+            description = "The processing guarantee: at_least_once or exactly_once_v2 (default: ${DEFAULT-VALUE}).")
     private String guarantee;
 
-    @Option(names = "--threads", defaultValue = "2", description = "Of the application (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--threads",
+            defaultValue = "2",
+            description = "The number of stream threads (default: ${DEFAULT-VALUE}).")
     private int threads;
 
     @Override

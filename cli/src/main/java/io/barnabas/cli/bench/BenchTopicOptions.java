@@ -11,19 +11,20 @@ final class BenchTopicOptions {
     @Option(
             names = "--topic",
             paramLabel = "NAME",
-            description = "Use this topic, made when it is missing, and keep it (default: one that is deleted after).")
+            description = "Use this topic, create it if it does not exist, and keep it (default: a temporary"
+                    + " topic that is deleted afterwards).")
     private Optional<String> name = Optional.empty();
 
     @Option(
             names = "--partitions",
             defaultValue = "1",
-            description = "Partitions of a topic that is made (default: ${DEFAULT-VALUE}).")
+            description = "The number of partitions, if the topic is created (default: ${DEFAULT-VALUE}).")
     private int partitions;
 
     @Option(
             names = "--replication-factor",
             defaultValue = "-1",
-            description = "Its replicas; -1 for the cluster's default (default: ${DEFAULT-VALUE}).")
+            description = "The replication factor, or -1 for the cluster's default (default: ${DEFAULT-VALUE}).")
     private short replicationFactor;
 
     BenchTopic open(ClusterClient cluster) {

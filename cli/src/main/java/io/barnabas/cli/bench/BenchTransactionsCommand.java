@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "transactions",
         description = {
-            "Let producers commit one transaction after the other, each with a record for every partition of the topic,"
-                    + " and tell how many they commit and how long a commit takes."
+            "Measure the throughput and commit latency of transactions that each write one record to every"
+                    + " partition of a topic."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas bench transactions --producers 10 --partitions 10"})
@@ -20,13 +20,17 @@ final class BenchTransactionsCommand implements Runnable {
     @Mixin
     private BenchRun bench;
 
-    @Option(names = "--producers", defaultValue = "10", description = "Producers (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--producers",
+            defaultValue = "10",
+            description = "The number of producers (default: ${DEFAULT-VALUE}).")
     private int producers;
 
     @Option(
             names = "--rate",
             defaultValue = "-1",
-            description = "Transactions a second in all; -1 for as many as possible (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The total number of transactions per second, or -1 for no limit (default: ${DEFAULT-VALUE}).")
     private double rate;
 
     @Mixin

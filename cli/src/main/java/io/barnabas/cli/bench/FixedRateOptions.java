@@ -9,17 +9,23 @@ import picocli.CommandLine.Option;
 /** The options of a load with a fixed rate: its duration and the size of its records. */
 final class FixedRateOptions {
 
-    @Option(names = "--seconds", defaultValue = "20", description = "Measured time (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seconds",
+            defaultValue = "20",
+            description = "The duration of the measurement, in seconds (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
             defaultValue = "5",
-            description = "Time before it (default: ${DEFAULT-VALUE}).")
+            description = "The duration of the warm-up, in seconds (default: ${DEFAULT-VALUE}).")
     private int warmUp;
 
-    @Option(names = "--record-size", defaultValue = "1000", description = "Bytes of each (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--record-size",
+            defaultValue = "1000",
+            description = "The size of each record, in bytes (default: ${DEFAULT-VALUE}).")
     private int recordSize;
 
     int recordSize() {

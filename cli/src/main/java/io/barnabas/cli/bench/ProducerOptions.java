@@ -9,17 +9,20 @@ final class ProducerOptions {
 
     @Option(
             names = "--keyed",
-            description = "Give records keys, so that each request has small batches for many partitions.")
+            description = "Send records with keys, so that each request contains small batches for many partitions.")
     private boolean keyed;
 
-    @Option(names = "--batch-size", defaultValue = "16384", description = "Bytes (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--batch-size",
+            defaultValue = "16384",
+            description = "The producer's batch.size, in bytes (default: ${DEFAULT-VALUE}).")
     private int batchSize;
 
     @Option(
             names = "--warm-up-limit",
             paramLabel = "SECONDS",
-            description = "Warm up for longer than --warm-up, at most for this time, until compiling takes less than "
-                    + WarmUp.WARM_PERCENT + "%% of the CPU time of --pids.")
+            description = "Extend the warm-up beyond --warm-up, up to this limit, until JIT compilation takes"
+                    + " less than " + WarmUp.WARM_PERCENT + "%% of the CPU time of --pids.")
     private int warmUpLimit;
 
     boolean keyed() {

@@ -14,8 +14,8 @@ final class WorkDirectory {
     @Option(
             names = "--work",
             paramLabel = "DIR",
-            description = "Where Kafka's jars and the nodes' data are kept, on the disk to measure"
-                    + " (default: barnabas in $XDG_CACHE_HOME, else in ~/.cache).")
+            description = "The directory for Kafka's jars and the nodes' data, on the disk to measure (default:"
+                    + " barnabas in $XDG_CACHE_HOME, otherwise in ~/.cache).")
     private Path work = Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
             .filter(home -> !home.isEmpty())
             .map(Path::of)
@@ -31,7 +31,7 @@ final class WorkDirectory {
         try {
             return Files.createTempDirectory(Files.createDirectories(work), "compare-");
         } catch (IOException e) {
-            throw new CommandFailedException("cannot make a directory in " + work + ": " + Failures.line(e), e);
+            throw new CommandFailedException("cannot create a directory in " + work + ": " + Failures.line(e), e);
         }
     }
 }

@@ -30,7 +30,10 @@ import picocli.CommandLine.Spec;
 /** Cancels the waiting records of a key. */
 @Command(
         name = "cancel",
-        description = "Cancel all waiting records of a key. Fails when there is none.",
+        description = {
+            "Cancel all delayed records with a key that are still waiting for delivery.",
+            "The command fails if no such record is waiting."
+        },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas delayed cancel orders --key remind"})
 final class DelayedCancelCommand implements Runnable {
@@ -54,7 +57,7 @@ final class DelayedCancelCommand implements Runnable {
             names = "--key",
             paramLabel = "KEY",
             required = true,
-            description = "The records' key; base64:... for a binary one.")
+            description = "The key of the records. Use base64:... for a binary key.")
     private String key;
 
     /**
@@ -74,7 +77,7 @@ final class DelayedCancelCommand implements Runnable {
             if (waiting.isEmpty() && !page.isIncomplete()) {
                 print(page, 0);
                 throw new CommandFailedException("no record with the key '" + key + "' is waiting for topic '" + topic
-                        + "'; 'barnabas delayed list " + topic + "' shows those that are");
+                        + "'; 'barnabas delayed list " + topic + "' shows the waiting records");
             }
             if (!confirmation.proceed(() -> preview(admin, page))) {
                 print(page, 0);
@@ -87,8 +90,9 @@ final class DelayedCancelCommand implements Runnable {
             output.messages().println("Cancelled " + Counts.of(waiting.size() - tooLate, "record"));
             if (page.isIncomplete()) {
                 output.messages()
-                        .println("An open transaction hides the newest records. Those with this key are cancelled"
-                                + " too, unless the transaction ended and they were due before the cancellation");
+                        .println("An open transaction hides the newest records. Hidden records with this"
+                                + " key are cancelled too, unless the transaction ended and they became due"
+                                + " before the cancellation");
             }
             print(page, tooLate);
             if (tooLate > 0) {
@@ -107,10 +111,10 @@ final class DelayedCancelCommand implements Runnable {
                 .next()
                 .authorizedOperations();
         if (allowed != null && !allowed.contains(AclOperation.WRITE)) {
-            throw new CommandFailedException("this user may not write to topic '" + topic + "'");
+            throw new CommandFailedException("this user is not authorized to write to topic '" + topic + "'");
         }
         return List.of("This cancels " + Counts.of(page.records().size(), "waiting record") + " of topic " + topic
-                + (page.isIncomplete() ? ", and those with this key that an open transaction hides." : "."));
+                + (page.isIncomplete() ? ", and any records with this key that an open transaction hides." : "."));
     }
 
     /** Returns the time at which the cancellation was appended, by the clock that decides when records are due. */

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of commands about delayed delivery. */
 @Command(
         name = "delayed",
-        description = "Show and cancel records that wait for their delivery; 'produce --at' schedules them.",
+        description = "List and cancel delayed records, which are scheduled with 'produce --at'.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {DelayedListCommand.class, DelayedCancelCommand.class})

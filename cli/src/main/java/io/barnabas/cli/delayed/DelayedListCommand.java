@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 /** Lists the records that wait for their delivery to a topic. */
 @Command(
         name = "list",
-        description = "List the records that wait for their delivery to a topic, the next one first.",
+        description = "List the records that are waiting for delivery to a topic, earliest first.",
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas delayed list orders", "  barnabas delayed list orders --key remind"})
 final class DelayedListCommand implements Runnable {
@@ -42,14 +42,17 @@ final class DelayedListCommand implements Runnable {
     @Parameters(paramLabel = "TOPIC", description = "The topic that the records will be delivered to.")
     private String topic;
 
-    @Option(names = "--key", paramLabel = "KEY", description = "Only those with this key; base64:... for a binary one.")
+    @Option(
+            names = "--key",
+            paramLabel = "KEY",
+            description = "List only records with this key. Use base64:... for a binary key.")
     private @Nullable String key;
 
     @Option(
             names = "--max",
             paramLabel = "N",
             defaultValue = "100",
-            description = "Show at most so many (default: ${DEFAULT-VALUE}).")
+            description = "The maximum number of records to show (default: ${DEFAULT-VALUE}).")
     private int max;
 
     /**
@@ -92,11 +95,11 @@ final class DelayedListCommand implements Runnable {
         output.messages()
                 .println(Counts.of(page.matching(), "record") + " waiting"
                         + (page.records().size() < page.matching()
-                                ? "; --max shows more than these "
+                                ? "; use --max to show more than these "
                                         + page.records().size()
                                 : ""));
         if (page.isIncomplete()) {
-            output.messages().println("An open transaction hides the records that were scheduled since it began");
+            output.messages().println("An open transaction hides the records that were scheduled since it started");
         }
     }
 

@@ -84,7 +84,7 @@ final class Demo {
         }
         verify(flights.size());
         out.println();
-        out.printf(Locale.ROOT, "All of it took %.1f s. ", seconds(System.nanoTime() - begin));
+        out.printf(Locale.ROOT, "The demo took %.1f s. ", seconds(System.nanoTime() - begin));
     }
 
     private void say(String format, Object... arguments) {
@@ -120,7 +120,7 @@ final class Demo {
     /** Returns all partitions, once each has a leader. */
     private List<TopicPartitionInfo> ledPartitions(Admin admin) {
         progressWait.require(
-                "every partition to be led",
+                "every partition to have a leader",
                 () -> partitions(admin).stream().allMatch(partition -> partition.leader() != null));
         return partitions(admin);
     }
@@ -215,7 +215,7 @@ final class Demo {
             if (sent++ == FLIGHTS_BEFORE_KILL) {
                 cluster.node(leader).kill();
                 say(
-                        "Killed node %d (kill -9), the leader of %s:%d, while producing and tailing go on",
+                        "Killed node %d (kill -9), the leader of %s:%d, while producing and tailing continue",
                         leader, TOPIC, partition);
             }
             sending.send(flight);
@@ -227,9 +227,9 @@ final class Demo {
         progressWait.require("the tail to see the last live flights", () -> caughtUp(admin, partition));
         proceed.set(false);
         tailing.join();
-        detail("node " + next + " leads now; all " + sending.acknowledged() + " live flights were acknowledged, "
-                + watch.seen() + " of them tailed here");
-        detail("longest silence seen by the tail: " + watch.longestMs() + " ms");
+        detail("node " + next + " is now the leader; all " + sending.acknowledged()
+                + " live flights were acknowledged, " + watch.seen() + " of them tailed here");
+        detail("longest pause seen by the tail: " + watch.longestMs() + " ms");
         return leader;
     }
 
@@ -318,11 +318,10 @@ final class Demo {
             });
         }
         if (numbers.size() != expected) {
-            throw new CommandFailedException(
-                    "of " + expected + " flights " + (expected - numbers.size()) + " were lost");
+            throw new CommandFailedException((expected - numbers.size()) + " of " + expected + " flights were lost");
         }
         say(
-                "Read everything back: %d records, none lost, none doubled, in order for each of %d airports",
+                "Read everything back: %d records, none lost, none duplicated, in order for each of %d airports",
                 read[0], lastOfKey.size());
     }
 
@@ -335,7 +334,7 @@ final class Demo {
         String key = new String(record.key(), StandardCharsets.UTF_8);
         Integer last = lastOfKey.put(key, number);
         if (last != null && last > number) {
-            throw new CommandFailedException("flight " + number + " from " + key + " stands after flight " + last);
+            throw new CommandFailedException("flight " + number + " from " + key + " is stored after flight " + last);
         }
     }
 

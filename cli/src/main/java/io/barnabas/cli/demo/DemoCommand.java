@@ -22,8 +22,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "demo",
         description = {
-            "Boot three nodes, load 5,000 flights, tail a partition by time, kill its leader, and check every record.",
-            "Needs no flags; what it made is removed at the end unless --keep is given."
+            "Run a demo that starts three nodes, loads 5,000 flight records, kills a partition leader and"
+                    + " checks every record.",
+            "The demo needs no options. It removes its cluster at the end unless --keep is given."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas demo", "  barnabas demo --keep --dir my-demo"})
@@ -43,7 +44,7 @@ public final class DemoCommand implements Runnable {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "Where the nodes keep everything (default: a new directory).")
+            description = "The directory for the data, settings and logs of the nodes (default: a new directory).")
     private Optional<Path> directory = Optional.empty();
 
     @Option(names = "--keep", description = "Leave the cluster running.")
@@ -54,7 +55,7 @@ public final class DemoCommand implements Runnable {
         PrintWriter out = spec.commandLine().getOut();
         Path home = directory.orElseGet(DemoCommand::temporary);
         if (LocalCluster.find(home).isPresent()) {
-            throw new CommandFailedException(home + " holds a cluster already; choose another --dir");
+            throw new CommandFailedException(home + " already contains a cluster; choose another --dir");
         }
         int port = FreePorts.run(PREFERRED_PORT, NODES)
                 .orElseThrow(() -> new CommandFailedException("found no three free ports above " + PREFERRED_PORT));
@@ -75,7 +76,7 @@ public final class DemoCommand implements Runnable {
             }
         }
         if (keep) {
-            out.println("The cluster runs on at " + cluster.bootstrap() + ". Try next:");
+            out.println("The cluster is still running at " + cluster.bootstrap() + ". Try next:");
             print(out, cluster.commands(NEXT));
             print(out, List.of(Program.line("barnabas quorum stop --dir " + Program.quoted(home))));
         } else {
@@ -97,7 +98,7 @@ public final class DemoCommand implements Runnable {
         try {
             return Files.createTempDirectory("barnabas-demo-");
         } catch (IOException e) {
-            throw new CommandFailedException("cannot make a directory for the demo: " + e.getMessage(), e);
+            throw new CommandFailedException("cannot create a directory for the demo: " + e.getMessage(), e);
         }
     }
 }

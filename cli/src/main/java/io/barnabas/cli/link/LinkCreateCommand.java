@@ -49,8 +49,7 @@ final class LinkCreateCommand implements Runnable {
             names = "--from",
             required = true,
             paramLabel = "HOST[:PORT][,HOST[:PORT]...]",
-            description =
-                    "The bootstrap servers of the source, at addresses that the nodes of this cluster can" + " reach.")
+            description = "The bootstrap servers of the source, at addresses that the nodes of this cluster can reach.")
     private String from;
 
     @Mixin

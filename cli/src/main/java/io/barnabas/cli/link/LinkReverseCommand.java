@@ -209,7 +209,7 @@ final class LinkReverseCommand implements Runnable {
         } catch (CommandFailedException e) {
             throw new CommandFailedException(
                     "the old cluster cannot follow: " + e.getMessage()
-                            + ". Any other cluster can become the standby with" + " 'barnabas link create'",
+                            + ". Any other cluster can become the standby with 'barnabas link create'",
                     e);
         }
         return links;
@@ -287,7 +287,7 @@ final class LinkReverseCommand implements Runnable {
             }
             if (waited.compareTo(timeout) > 0) {
                 throw new CommandFailedException("timed out waiting for " + describe(progress)
-                        + ". The old cluster continues in the background; run this command again to wait for" + " it");
+                        + ". The old cluster continues in the background; run this command again to wait for it");
             }
             if (waited.compareTo(reportAt) > 0) {
                 err.println("still waiting after " + waited.toSeconds() + " s for " + describe(progress));

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of commands that look at a log's files. */
 @Command(
         name = "log",
-        description = "Look at the files of partitions on this machine; no node needs to run.",
+        description = "Inspect the log files of partitions on this machine, whether or not a node is running.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {LogDumpCommand.class, LogVerifyCommand.class})

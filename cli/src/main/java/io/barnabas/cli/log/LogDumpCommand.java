@@ -24,9 +24,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "dump",
         description = {
-            "Print segments, batches, epochs, producers, snapshots and index entries, a line each.",
-            "Batches that a crash has left in the journal only follow those of the segments, with source=journal.",
-            "Nothing is changed. While a node has the files open, its index entries and its journal are left out."
+            "Print the segments, batches, leader epochs, producers, snapshots and index entries of a log,"
+                    + " one per line.",
+            "Batches that exist only in the journal after a crash are printed after those of the segments,"
+                    + " with source=journal.",
+            "The command changes nothing. While a node has the files open, the index entries and the"
+                    + " journal are skipped."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -50,23 +53,25 @@ final class LogDumpCommand implements Runnable {
             description = "A segment file, a directory of segments, a partition's directory, or one of log.dirs.")
     private Path path;
 
-    @Option(names = "--deep", description = "Print records too; keys and values that are no text, in hex.")
+    @Option(
+            names = "--deep",
+            description = "Also print the records. Keys and values that are not text are printed in hexadecimal.")
     private boolean deep;
 
-    @Option(names = "--json", description = "Print each line as a JSON object, as --output json does.")
+    @Option(names = "--json", description = "Print each line as a JSON object, like --output json.")
     private boolean json;
 
     @Option(
             names = "--from",
             paramLabel = "OFFSET",
             defaultValue = "0",
-            description = "Leave out what lies below (default: ${DEFAULT-VALUE}).")
+            description = "Skip everything below this offset (default: ${DEFAULT-VALUE}).")
     private long from;
 
     @Option(
             names = "--to",
             paramLabel = "OFFSET",
-            description = "Leave out what lies at or above (default: the log's end).")
+            description = "Skip everything at or above this offset (default: the end of the log).")
     private @Nullable Long to;
 
     @Override

@@ -25,10 +25,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "verify",
         description = {
-            "Check every CRC, offset, epoch, size, name, index entry and snapshot, and say what is wrong.",
-            "After a crash the journal is checked too, and what it restores is no damage. Nothing is changed.",
-            "While a node has the files open, its index entries, journal and recovery points are left out.",
-            "Exit code 0 when the files are well, 1 when something is damaged, 2 when wrongly called."
+            "Check log files for damage, including every CRC, offset, epoch, size, file name, index entry"
+                    + " and snapshot.",
+            "After a crash, the journal is checked too, and data that the journal can restore does not"
+                    + " count as damage. The command changes nothing.",
+            "While a node has the files open, the index entries, the journal and the recovery points are skipped.",
+            "The exit code is 0 if the files are intact, 1 if something is damaged, and 2 for a usage error."
         },
         mixinStandardHelpOptions = true,
         footer = {

@@ -137,7 +137,7 @@ final class NodeDecommissionCommand implements Runnable {
                 new DecommissionByMoves(cluster, nodes, keepsRunning, new Progress(spec.commandLine()));
         confirmation.ask(() ->
                 List.of("This moves " + Counts.of(decommission.check(admin).size(), "partition")
-                        + " to other nodes, deletes their" + " replicas on " + Counts.thing(nodes.size(), "node") + " "
+                        + " to other nodes, deletes their replicas on " + Counts.thing(nodes.size(), "node") + " "
                         + nodes + ", and unregisters each node when it is stopped."));
         return decommission.run(admin, out, confirmation.isDryRun()).entrySet().stream()
                 .map(move -> new Move(PartitionRef.name(move.getKey()), move.getValue()))

@@ -54,7 +54,7 @@ final class QuorumTransferCommand implements Runnable {
                     spec.commandLine().getOut().println("Node " + node + " is now the leader of the metadata quorum");
                 case VOTER_NOT_FOUND ->
                     throw new CommandFailedException("node " + node
-                            + " is not a voter of the metadata quorum; 'barnabas quorum status' shows the" + " voters");
+                            + " is not a voter of the metadata quorum; 'barnabas quorum status' shows the voters");
                 case FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH ->
                     throw new CommandFailedException("another node was elected leader in the meantime; try again");
                 default -> throw new CommandFailedException("leadership was not transferred: " + error.message());

@@ -32,8 +32,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "consume",
         description = {
-            "Print the records of a topic as a member of a group, and those that follow; what is printed is committed.",
-            "Several with the same group share the partitions. 'partition tail' reads without a group, 'take' from a queue."
+            "Consume a topic as a member of a consumer group, print the records, and commit their offsets.",
+            "Consumers in the same group share the partitions. To read without a group, use 'partition"
+                    + " tail'. To read from a queue, use 'take'."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -93,7 +94,8 @@ public final class ConsumeCommand implements Runnable {
             names = "--from",
             defaultValue = "beginning",
             converter = From.Converter.class,
-            description = "Where to begin without a committed position: beginning or end (default: ${DEFAULT-VALUE}).")
+            description = "Where to start if the group has no committed offset: beginning or end (default:"
+                    + " ${DEFAULT-VALUE}).")
     private From from;
 
     @Option(
@@ -102,7 +104,10 @@ public final class ConsumeCommand implements Runnable {
             description = "The group protocol: classic or consumer (KIP-848) (default: ${DEFAULT-VALUE}).")
     private Protocol protocol;
 
-    @Option(names = "--instance", paramLabel = "ID", description = "Be a static member (group.instance.id).")
+    @Option(
+            names = "--instance",
+            paramLabel = "ID",
+            description = "Join as a static member with this group.instance.id.")
     private @Nullable String instance;
 
     @Mixin
@@ -121,8 +126,8 @@ public final class ConsumeCommand implements Runnable {
             if (isMissing) {
                 spec.commandLine().getErr().println("topic '" + topic + "' does not exist; waiting for it");
             }
-            Silence silence =
-                    new Silence(spec, "waiting for records that group " + group + " has not read; Ctrl-C ends");
+            Silence silence = new Silence(
+                    spec, "waiting for records that group " + group + " has not read; press Ctrl-C to exit");
             consumer.subscribe(List.of(topic), new Joining());
             long lastNanos = System.nanoTime();
             long startNanos = lastNanos;
@@ -216,7 +221,8 @@ public final class ConsumeCommand implements Runnable {
             case From.End end -> "latest";
             default ->
                 throw new ParameterException(
-                        spec.commandLine(), "--from takes beginning or end; 'partition tail' begins anywhere");
+                        spec.commandLine(),
+                        "--from must be beginning or end; to start elsewhere, use 'partition tail'");
         };
     }
 

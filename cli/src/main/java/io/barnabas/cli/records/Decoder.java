@@ -84,7 +84,7 @@ public final class Decoder implements AutoCloseable {
 
     private void warn(String reason) {
         if (!hasWarned) {
-            err.println("some records are not decoded: " + Controls.shown(reason));
+            err.println("some records could not be decoded: " + Controls.shown(reason));
             hasWarned = true;
         }
     }

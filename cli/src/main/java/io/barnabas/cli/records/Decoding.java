@@ -17,9 +17,8 @@ public final class Decoding {
     @Option(
             names = "--decode",
             negatable = true,
-            description =
-                    "Show keys and values that have a schema id as JSON (default: on a terminal). Filters see that JSON"
-                            + " unless --no-decode is given.")
+            description = "Decode keys and values that have a schema id, and show them as JSON (default: only on"
+                    + " a terminal). Filters apply to the decoded JSON unless --no-decode is given.")
     private @Nullable Boolean decode;
 
     /** Returns the decoder of a command; it looks for the registry when it meets the first schema id. */

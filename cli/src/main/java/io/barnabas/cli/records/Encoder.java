@@ -49,16 +49,14 @@ final class Encoder {
             VersionRef version =
                     source.isEmpty() ? new VersionRef(subject, VersionRef.LATEST) : VersionRef.parse(source);
             JsonNode found = registry.find(version.path())
-                    .orElseThrow(
-                            () -> new CommandFailedException(
-                                    source.isEmpty()
-                                            ? "subject '" + subject
-                                                    + "' has no schema; name the file of one, which is then registered"
-                                            : "'" + source
-                                                    + "' is neither a file nor a version of a subject; 'barnabas schema list' shows all"));
+                    .orElseThrow(() -> new CommandFailedException(
+                            source.isEmpty()
+                                    ? "subject '" + subject + "' has no schema; specify a schema file to register one"
+                                    : "'" + source + "' is neither a file nor a version of a subject; 'barnabas"
+                                            + " schema list' lists the subjects"));
             return new Encoder(new RemoteSchemas(registry).parse(found).schema(), message, found.path("id")::asInt);
         } catch (SchemaException e) {
-            throw new CommandFailedException(name + " is no valid schema: " + e.getMessage(), e);
+            throw new CommandFailedException(name + " is not a valid schema: " + e.getMessage(), e);
         }
     }
 

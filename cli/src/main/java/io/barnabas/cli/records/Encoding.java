@@ -23,25 +23,24 @@ final class Encoding {
             names = "--schema",
             paramLabel = SOURCE,
             arity = "0..1",
-            description =
-                    "Values are JSON, and are written with this schema. A file is registered under TOPIC-value; nothing"
-                            + " means the latest version of TOPIC-value.")
+            description = "Read values as JSON and encode them with this schema. A schema file is registered"
+                    + " under TOPIC-value. Without a value, the latest version of TOPIC-value is used.")
     private @Nullable String valueSchema;
 
     @Option(
             names = "--key-schema",
             paramLabel = SOURCE,
             arity = "0..1",
-            description = "The same for keys and TOPIC-key. A key that is a string needs no quotes.")
+            description = "Like --schema, but for keys and the subject TOPIC-key. A string key needs no quotes.")
     private @Nullable String keySchema;
 
     @Option(
             names = "--message",
             paramLabel = "NAME",
-            description = "The Protobuf message of values (default: the first).")
+            description = "The Protobuf message type of the values (default: the first message in the schema).")
     private Optional<String> valueMessage = Optional.empty();
 
-    @Option(names = "--key-message", paramLabel = "NAME", description = "The Protobuf message of keys.")
+    @Option(names = "--key-message", paramLabel = "NAME", description = "The Protobuf message type of the keys.")
     private Optional<String> keyMessage = Optional.empty();
 
     boolean encodesValues() {

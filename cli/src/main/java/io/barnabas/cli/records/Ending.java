@@ -8,14 +8,14 @@ import picocli.CommandLine.Option;
 /** The options that end a member of a group which prints records. */
 final class Ending {
 
-    @Option(names = "--max", paramLabel = "N", description = "End after N records.")
+    @Option(names = "--max", paramLabel = "N", description = "Exit after N records.")
     private long max = Long.MAX_VALUE;
 
     @Option(
             names = "--idle-end",
             paramLabel = "TIME",
             converter = Durations.Converter.class,
-            description = "End when no record has come for this time, such as 5s.")
+            description = "Exit when no record has arrived for this time, such as 5s.")
     private @Nullable Duration idleEnd;
 
     long max() {

@@ -34,8 +34,8 @@ public final class FindClient {
 
     /** Runs a search; throws {@link CommandFailedException} when it is refused, or no node answers. */
     public Findings find(FindRequest request) {
-        String failure = "no node can search by key: the cluster runs Apache Kafka or an earlier release of Barnabas;"
-                + " 'barnabas tail' reads a topic with any of them";
+        String failure = "no node can search by key: the cluster runs Apache Kafka or an earlier release of"
+                + " Barnabas; use 'barnabas tail' to read the topic instead";
         for (Node node : nodes) {
             try {
                 FindMessages.Answer answer = send(node, request).orElse(null);
@@ -44,7 +44,7 @@ public final class FindClient {
                             .orElseThrow(() -> new CommandFailedException(answer.error()));
                 }
             } catch (IOException e) {
-                failure = "node " + node.id() + " does not answer the search: " + Failures.line(e);
+                failure = "node " + node.id() + " did not respond to the search: " + Failures.line(e);
             }
         }
         throw new CommandFailedException(failure);

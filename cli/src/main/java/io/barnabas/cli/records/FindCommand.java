@@ -26,8 +26,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "find",
         description = {
-            "Print the committed records that have a key or headers, newest first. The nodes search all partitions.",
-            "The exit code is 3 when the search is incomplete for another reason than --limit."
+            "Search all partitions of a topic for committed records with a key or headers, and print them"
+                    + " newest first.",
+            "The exit code is 3 if the search is incomplete for any reason other than --limit."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -57,37 +58,45 @@ public final class FindCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
     private String topic;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "The whole key.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "KEY",
+            description = "The key to look for, which must match exactly.")
     private @Nullable String key;
 
     @Option(
             names = "--header",
             paramLabel = "NAME=VALUE",
             converter = HeaderConverter.class,
-            description = "Only records with this header; may be repeated.")
+            description = "Find only records with this header. May be repeated.")
     private List<Header> headers = new ArrayList<>();
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "Only records of this time or later: '2026-11-21 10:00' (UTC), yesterday, @EPOCH_MS or -10m.")
+            description = "Find only records from this time or later, such as '2026-11-21 10:00' (UTC),"
+                    + " yesterday, @EPOCH_MS or -10m.")
     private long sinceMs = Long.MIN_VALUE;
 
     @Option(
             names = "--until",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "Only records of this time or earlier.")
+            description = "Find only records from this time or earlier.")
     private long untilMs = Long.MAX_VALUE;
 
-    @Option(names = "--limit", paramLabel = "COUNT", description = "The most records (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--limit",
+            paramLabel = "COUNT",
+            description = "The maximum number of records to print (default: ${DEFAULT-VALUE}).")
     private int limit = FindRequest.DEFAULT_LIMIT;
 
     @Option(
             names = "--continue",
             paramLabel = "POSITIONS",
-            description = "Continue where the same search has stopped, from the positions that it printed.")
+            description = "Continue an earlier search from the positions that it printed.")
     private @Nullable String cursor;
 
     @Override
@@ -122,7 +131,8 @@ public final class FindCommand implements Callable<Integer> {
                 + (findings.skippedBytes() > 0 ? ", skipped about " + Sizes.inWords(findings.skippedBytes()) : "")
                 + ".");
         Searching.printOmissions(err, findings);
-        findings.cursor().ifPresent(at -> err.println("More records may match; to search on, add: --continue " + at));
+        findings.cursor()
+                .ifPresent(at -> err.println("More records may match; to continue the search, add: --continue " + at));
         return findings.mayLackNewer() || findings.records().stream().anyMatch(Match::cut)
                 ? Searching.INCOMPLETE
                 : ExitCode.OK;

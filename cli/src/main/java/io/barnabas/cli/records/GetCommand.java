@@ -18,8 +18,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "get",
         description = {
-            "Print the latest committed value of a key: by offset within a partition, by timestamp between partitions.",
-            "The exit code is 1 when the key has no record or a tombstone, and 3 when the search fails or is incomplete."
+            "Print the latest committed value of a key.",
+            "The latest record is chosen by offset within a partition, and by timestamp across partitions."
+                    + " The exit code is 1 if the key has no record or its latest record is a tombstone, and 3 if"
+                    + " the search fails or is incomplete."
         },
         // The usual exit code of a failure would tell a script that the key has no value.
         exitCodeOnExecutionException = Searching.INCOMPLETE,
@@ -52,7 +54,7 @@ public final class GetCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.")
     private String topic;
 
-    @Parameters(index = "1", paramLabel = "KEY", description = "The whole key.")
+    @Parameters(index = "1", paramLabel = "KEY", description = "The key to look for, which must match exactly.")
     private String key;
 
     @Override

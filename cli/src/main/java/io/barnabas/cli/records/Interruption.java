@@ -31,7 +31,8 @@ final class Interruption implements AutoCloseable {
         came = true;
         try {
             if (!closed.await(LEAVE_MS, TimeUnit.MILLISECONDS)) {
-                err.println("barnabas: ended without leaving the group, which waits for the session timeout");
+                err.println("barnabas: exited without leaving the group; the group will rebalance after the"
+                        + " session timeout");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -67,12 +67,12 @@ final class NewQueue {
         }
         String start = reset.map(value -> value.startsWith(GroupConfigs.BY_DURATION)
                         ? "with the records of the last " + value.substring(GroupConfigs.BY_DURATION.length())
-                                + ", as its " + WHERE + " says"
+                                + ", as set by its " + WHERE
                         : "at the end of the topic")
-                .orElse("where its " + WHERE + " says, by default at the end of the topic");
-        return Optional.of("group " + group + " is new, and begins " + start + "; 'barnabas group reset-offsets "
-                + group + " --topic " + topic
-                + " --to-earliest' gives it the records that are there, once this has ended");
+                .orElse("at the position set by its " + WHERE + ", by default at the end of the topic");
+        return Optional.of("group " + group + " is new, and starts " + start
+                + "; to read the existing records, stop this command and run 'barnabas group reset-offsets " + group
+                + " --topic " + topic + " --to-earliest'");
     }
 
     /** A group of another type is described as a share group that does not exist. */
@@ -88,11 +88,11 @@ final class NewQueue {
         if (groups.stream()
                 .anyMatch(listed ->
                         listed.groupId().equals(group) && !listed.type().equals(Optional.of(GroupType.SHARE)))) {
-            throw new CommandFailedException("group " + group + " is not a share group: a consumer, or 'group"
-                    + " reset-offsets' without --share, has created it as a consumer group. Choose another --group. Or,"
-                    + " if nothing needs its positions, run 'barnabas group delete " + group
-                    + "' and then 'barnabas group"
-                    + " reset-offsets " + group + " --share --topic " + topic + " --to-earliest'");
+            throw new CommandFailedException("group " + group
+                    + " is not a share group: a consumer, or 'group reset-offsets' without --share, has"
+                    + " created it as a consumer group. Choose another --group. Or, if its offsets are not"
+                    + " needed, run 'barnabas group delete " + group + "' and then 'barnabas group reset-offsets "
+                    + group + " --share --topic " + topic + " --to-earliest'");
         }
     }
 

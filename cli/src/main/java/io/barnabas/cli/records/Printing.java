@@ -18,7 +18,7 @@ public final class Printing {
             names = {"-f", "--format"},
             paramLabel = "TEXT",
             converter = RecordFormat.Converter.class,
-            description = "How to print a record, with " + RecordFormat.FORMS)
+            description = "The output format of each record. The placeholders are " + RecordFormat.FORMS)
     private @Nullable RecordFormat format;
 
     private boolean namesTopics;

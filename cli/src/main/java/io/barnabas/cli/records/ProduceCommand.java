@@ -89,7 +89,7 @@ public final class ProduceCommand implements Runnable {
     @Mixin
     private Scheduling scheduling;
 
-    @Parameters(index = "0", paramLabel = "TOPIC", description = "Where the records go.")
+    @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic to write to.")
     private String topic;
 
     @Parameters(
@@ -97,59 +97,70 @@ public final class ProduceCommand implements Runnable {
             paramLabel = "FILE",
             arity = "0..1",
             defaultValue = "-",
-            description = "The file; - or nothing for stdin.")
+            description = "The input file, or - for standard input (default: standard input).")
     private String file;
 
     @Option(
             names = "--key-separator",
             paramLabel = "TEXT",
-            description = "What parts key from value in a line. Blank lines are left out then.")
+            description = "The text that separates the key from the value in each line. Blank lines are skipped.")
     private Optional<String> keySeparator = Optional.empty();
 
     @Option(
             names = {"-f", "--format"},
             paramLabel = "TEXT",
-            description =
-                    "The format of a line, with placeholders of kcat and rpk: '%%v', or '%%k:%%v' with any text between.")
+            description = "The format of each line, with the placeholders of kcat and rpk: '%%v', or '%%k:%%v'"
+                    + " with any separator.")
     private Optional<String> lineFormat = Optional.empty();
 
-    @Option(names = "--key-field", paramLabel = "FIELD", description = "Lines are JSON; this field is the key.")
+    @Option(
+            names = "--key-field",
+            paramLabel = "FIELD",
+            description = "Parse each line as JSON and use this field as the key.")
     private Optional<String> keyField = Optional.empty();
 
-    @Option(names = "--timestamp-field", paramLabel = "FIELD", description = "Lines are JSON; this field is the time.")
+    @Option(
+            names = "--timestamp-field",
+            paramLabel = "FIELD",
+            description = "Parse each line as JSON and use this field as the timestamp.")
     private Optional<String> timestampField = Optional.empty();
 
     @Option(
             names = "--timestamp-format",
             paramLabel = "PATTERN",
-            description =
-                    "How that field is written, as a pattern of Java; UTC unless it has a zone (default: ISO 8601, or a count since 1970).")
+            description = "The format of the timestamp field, as a Java date and time pattern. Times without a"
+                    + " zone are UTC (default: ISO 8601, or a numeric epoch time).")
     private Optional<String> timestampFormat = Optional.empty();
 
     @Option(
             names = "--records",
-            description =
-                    "Lines are whole records with key, headers and time, as 'partition tail --output json' and the"
-                            + " console's export write them.")
+            description = "Read each line as a complete record with key, headers and timestamp, as written by"
+                    + " 'partition tail --output json' and by the console's export.")
     private boolean wholeRecords;
 
     @Option(
             names = {"-H", "--header"},
             paramLabel = "NAME=VALUE",
             converter = HeaderConverter.class,
-            description = "A header of each record; may be given again, also with the same name.")
+            description = "Add a header to each record. May be repeated, even with the same name.")
     private List<Header> headers = List.of();
 
-    @Option(names = "--partition", paramLabel = "P", description = "Where all go, whatever their key.")
+    @Option(
+            names = "--partition",
+            paramLabel = "P",
+            description = "Send all records to this partition, regardless of their keys.")
     private Optional<Integer> partition = Optional.empty();
 
-    @Option(names = "--acks", defaultValue = "all", description = "0, 1 or all (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--acks",
+            defaultValue = "all",
+            description = "The producer's acks setting: 0, 1 or all (default: ${DEFAULT-VALUE}).")
     private String acks;
 
     @Option(
             names = "--compression",
             defaultValue = "none",
-            description = "none, gzip, snappy, lz4 or zstd (default: ${DEFAULT-VALUE}).")
+            description = "The compression codec: none, gzip, snappy, lz4 or zstd (default: ${DEFAULT-VALUE}).")
     private String compression;
 
     @Override
@@ -189,8 +200,9 @@ public final class ProduceCommand implements Runnable {
                 > 1) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "a line is either a whole record (--records), JSON with fields (--key-field, --timestamp-field), or a"
-                            + " key and a value (--key-separator, --format); give the options of only one");
+                    "a line is either a whole record (--records), JSON with fields (--key-field,"
+                            + " --timestamp-field), or a key and a value (--key-separator, --format); use the"
+                            + " options of only one of these formats");
         }
     }
 
@@ -209,12 +221,12 @@ public final class ProduceCommand implements Runnable {
     private void send(LineRecords records) throws IOException {
         boolean isMissing = isMissing();
         if (isStandardInput() && StandardOutput.isInputTyped(spec.commandLine().getOut())) {
-            spec.commandLine().getErr().println("each line that you type is a record; Ctrl-D ends");
+            spec.commandLine().getErr().println("each line that you type is a record; press Ctrl-D to finish");
         }
         // A topic is created only for a first line that can be sent, and not for an empty input.
         LineRecords.Next first = records.next();
         if (first == null) {
-            spec.commandLine().getOut().println("0 records acknowledged, 0 failed: there is none in " + name());
+            spec.commandLine().getOut().println("0 records acknowledged, 0 failed: there are no records in " + name());
             return;
         }
         if (records.hasOnlyCarriageReturns()) {
@@ -273,7 +285,8 @@ public final class ProduceCommand implements Runnable {
                 Thread.sleep(SILENCE);
                 spec.commandLine()
                         .getErr()
-                        .println("waiting for the cluster to store the records; 'barnabas status' says what is wrong");
+                        .println("waiting for the cluster to store the records; run 'barnabas status' to"
+                                + " check for problems");
             } catch (InterruptedException e) {
                 // All are stored in time.
             }
@@ -322,7 +335,7 @@ public final class ProduceCommand implements Runnable {
         try (Admin admin = cluster.admin()) {
             if (cluster.nodeSetting(admin, "auto.create.topics.enable").equals(Optional.of("false"))) {
                 throw new CommandFailedException(
-                        "topic '" + topic + "' does not exist; 'barnabas topic create " + topic + "' makes it");
+                        "topic '" + topic + "' does not exist; create it with 'barnabas topic create " + topic + "'");
             }
             CreateTopicsResult made =
                     admin.createTopics(List.of(new NewTopic(topic, Optional.empty(), Optional.empty())));
@@ -339,7 +352,8 @@ public final class ProduceCommand implements Runnable {
     private void require(String option, String value, List<String> allowed) {
         if (!allowed.contains(value)) {
             throw new ParameterException(
-                    spec.commandLine(), option + " takes " + String.join(", ", allowed) + ", not '" + value + "'");
+                    spec.commandLine(),
+                    option + " must be one of " + String.join(", ", allowed) + ", not '" + value + "'");
         }
     }
 
@@ -351,7 +365,8 @@ public final class ProduceCommand implements Runnable {
         if (!parts.matches() || keySeparator.isPresent()) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--format takes '%v', or '%k' and '%v' with a text between, and no --key-separator beside it");
+                    "--format must be '%v', or '%k' and '%v' with a separator between them, and cannot be"
+                            + " combined with --key-separator");
         }
         return Optional.ofNullable(parts.group("between")).map(ProduceCommand::unescaped);
     }
@@ -406,7 +421,7 @@ public final class ProduceCommand implements Runnable {
             Exception first = sending.firstFailure().get();
             throw new CommandFailedException(
                     "not stored: " + sending.failed() + " of " + Counts.of(sending.sent(), "record") + " (line "
-                            + sending.failedLines() + "), the first because: " + reason(first)
+                            + sending.failedLines() + "); the first error was: " + reason(first)
                             + validationError
                                     .map(e -> "; and " + e.getMessage())
                                     .orElse(""),
@@ -417,9 +432,10 @@ public final class ProduceCommand implements Runnable {
                     validationError.get().getMessage()
                             + (sending.sent() == 0
                                     ? ""
-                                    : "; what stands before it is stored. Mend the line, then send the rest only: tail -n +"
-                                            + records.line() + " " + (isStandardInput() ? "FILE" : file)
-                                            + " | barnabas produce " + topic + " ..."),
+                                    : "; the lines before it were stored. Fix the line, then send only"
+                                            + " the rest: tail -n +" + records.line() + " "
+                                            + (isStandardInput() ? "FILE" : file) + " | barnabas produce " + topic
+                                            + " ..."),
                     validationError.get());
         }
     }
@@ -427,12 +443,13 @@ public final class ProduceCommand implements Runnable {
     private String reason(Exception failure) {
         if (Failures.cause(failure) instanceof AuthorizationException) {
             // Kafka's message names the cluster when a user may write to no topic.
-            return "this user may not write to " + topic + "; 'barnabas acl add USER write " + topic + "' allows it";
+            return "this user is not authorized to write to " + topic
+                    + "; grant the permission with 'barnabas acl add USER write " + topic + "'";
         }
         return Failures.line(failure)
                 + (Failures.cause(failure) instanceof RecordTooLargeException
-                        ? "; a topic takes up to 16 MiB at once after 'barnabas config set topic:" + topic
-                                + " max.message.bytes=16MiB', and nothing larger"
+                        ? "; to raise the limit to its maximum of 16 MiB, run 'barnabas config set topic:" + topic
+                                + " max.message.bytes=16MiB'"
                         : "");
     }
 }

@@ -18,15 +18,15 @@ public final class RecordFilter {
     @Option(
             names = "--contains",
             paramLabel = "TEXT",
-            description = "Only records with this text in key, value or a header.")
+            description = "Print only records that contain this text in the key, the value or a header.")
     private @Nullable String text;
 
     @Option(
             names = "--where",
             paramLabel = "FIELD=VALUE",
             converter = FieldConverter.class,
-            description =
-                    "Only records whose value is JSON, or is decoded to JSON, with this, such as customer.city=Rome.")
+            description = "Print only records whose JSON value, decoded if necessary, has this field value, such"
+                    + " as customer.city=Rome.")
     private @Nullable JsonField field;
 
     /** Whether a record is selected; it is decoded only when there is something to look for. */

@@ -78,7 +78,7 @@ final class RecordFormat {
             case 'S' -> ConsumerRecord::serializedValueSize;
             case 'h' -> RecordFormat::headers;
             case '%' -> record -> "%";
-            default -> throw new TypeConversionException("'%" + letter + "' is no known placeholder");
+            default -> throw new TypeConversionException("'%" + letter + "' is not a known placeholder");
         };
     }
 

@@ -90,7 +90,7 @@ record RecordSource(
             return UserText.decode(line);
         } catch (IOException e) {
             throw new CommandFailedException(
-                    "not UTF-8, as JSON has to be; 'iconv -f latin1 -t utf-8' converts a file: "
+                    "not UTF-8, which JSON requires (convert the file with 'iconv -f latin1 -t utf-8'): "
                             + excerpt(new String(line, StandardCharsets.ISO_8859_1)),
                     e);
         }
@@ -135,10 +135,10 @@ record RecordSource(
                     : TimeText.parse(text, Instant.now());
         } catch (DateTimeException e) {
             throw new CommandFailedException(
-                    "'" + text + "' is no time: " + e.getMessage()
+                    "'" + text + "' is not a valid time: " + e.getMessage()
                             + (timestampFormat.isPresent()
                                     ? ""
-                                    : "; for another form give --timestamp-format, for example 'yyyy/MM/dd HH:mm'"),
+                                    : "; for another format, use --timestamp-format, for example 'yyyy/MM/dd HH:mm'"),
                     e);
         }
         if (millis < 0) {

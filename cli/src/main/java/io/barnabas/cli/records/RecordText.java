@@ -92,8 +92,8 @@ public final class RecordText {
             return Optional.empty();
         }
         if (!fields.has("value") || fields.path("cut").asBoolean()) {
-            throw new CommandFailedException(
-                    "no whole record as 'partition tail --output json' writes it: " + RecordSource.excerpt(line));
+            throw new CommandFailedException("not a complete record in the format of 'partition tail --output json': "
+                    + RecordSource.excerpt(line));
         }
         try {
             RecordJson record = RecordJson.read(fields);

@@ -35,10 +35,10 @@ final class Retention {
         if (record.timestamp() < keptFromMs) {
             hasWarned = true;
             Duration kept = Duration.ofMillis(System.currentTimeMillis() - keptFromMs);
-            err.println("barnabas: there are records of " + Instant.ofEpochMilli(record.timestamp()) + ", and topic "
-                    + topic + " keeps them for " + Durations.inWords(kept)
-                    + " only: they will be deleted soon. 'barnabas config set topic:" + topic
-                    + " retention.ms=-1' keeps them");
+            err.println("barnabas: some records have the timestamp " + Instant.ofEpochMilli(record.timestamp())
+                    + ", but topic " + topic + " has a retention of only " + Durations.inWords(kept)
+                    + ", so they will be deleted soon. To keep them, run 'barnabas config set topic:" + topic
+                    + " retention.ms=-1'");
         }
     }
 

@@ -94,13 +94,13 @@ final class Scheduling {
         if (choosesPlaceOrTime) {
             throw new ParameterException(
                     command,
-                    "--at does not go with --partition or --timestamp-field: a record gets its partition and its"
-                            + " timestamp when it is delivered");
+                    "--at cannot be combined with --partition or --timestamp-field: a record gets its"
+                            + " partition and its timestamp when it is delivered");
         }
         due.time()
                 .filter(Instant.now()::isAfter)
                 .ifPresent(time -> command.getErr()
-                        .println("warning: " + time + " has passed, so the records are delivered at once"));
+                        .println("warning: " + time + " has passed, so the records are delivered immediately"));
     }
 
     /** Returns the request for a record's delivery; without {@code --at}, the record itself. */

@@ -29,16 +29,16 @@ final class Searching {
             names = "--key-format",
             paramLabel = "FORMAT",
             defaultValue = "auto",
-            description =
-                    "How the key is stored: ${COMPLETION-CANDIDATES}. Numbers are as Java's serializers write them."
-                            + " The default, auto, takes text, and also encodes it with every schema of TOPIC-key.")
+            description = "The format in which the key is stored: ${COMPLETION-CANDIDATES}. Numbers are encoded"
+                    + " as by Kafka's Java serializers. The default, auto, searches for the key as text and"
+                    + " also encoded with every schema of TOPIC-key.")
     private KeyFormat keyFormat;
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
             converter = Durations.Converter.class,
-            description = "How long the nodes may search, up to 5m (default: 30s).")
+            description = "The maximum duration of the search, up to 5m (default: 30s).")
     private Duration timeout = FindRequest.DEFAULT_TIMEOUT;
 
     KeyFormat keyFormat() {

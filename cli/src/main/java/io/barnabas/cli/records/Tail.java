@@ -84,7 +84,8 @@ public final class Tail implements AutoCloseable {
         try {
             pattern = Pattern.compile(expression);
         } catch (PatternSyntaxException e) {
-            throw new CommandFailedException("'" + expression + "' is no regular expression: " + e.getDescription(), e);
+            throw new CommandFailedException(
+                    "'" + expression + "' is not a valid regular expression: " + e.getDescription(), e);
         }
         List<TopicPartition> found = consumer.listTopics().values().stream()
                 .flatMap(List::stream)
@@ -214,8 +215,9 @@ public final class Tail implements AutoCloseable {
         Map<TopicPartition, Long> ends = consumer.endOffsets(asked.keySet());
         return new CommandFailedException("offset out of range: "
                 + asked.entrySet().stream()
-                        .map(entry -> entry.getKey() + " has no offset " + entry.getValue() + ", it holds "
-                                + starts.get(entry.getKey()) + " to " + ends.get(entry.getKey()))
+                        .map(entry ->
+                                entry.getKey() + " has no offset " + entry.getValue() + "; its offsets range from "
+                                        + starts.get(entry.getKey()) + " to " + ends.get(entry.getKey()))
                         .toList());
     }
 

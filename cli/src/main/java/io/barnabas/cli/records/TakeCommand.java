@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "take",
         description = {
-            "Take records from a topic as from a queue, and print them: each goes to one member of the share "
-                    + "group.",
-            "A new group begins at the end of a topic, unless its share.auto.offset.reset says otherwise."
+            "Read records from a topic as a queue, using a share group, and print them.",
+            "Each record is delivered to one member of the share group. A new group starts at the end of"
+                    + " the topic, unless its share.auto.offset.reset setting specifies otherwise."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -92,9 +92,8 @@ public final class TakeCommand implements Runnable {
     @Option(
             names = "--then",
             defaultValue = "accept",
-            description =
-                    "What becomes of each: accept (it is done), release (it comes again) or reject (it is given up)"
-                            + " (default: ${DEFAULT-VALUE}).")
+            description = "How to acknowledge each record: accept (processed), release (deliver it again) or"
+                    + " reject (do not deliver it again) (default: ${DEFAULT-VALUE}).")
     private End then;
 
     @Mixin
@@ -106,7 +105,7 @@ public final class TakeCommand implements Runnable {
     public void run() {
         NewQueue queue = new NewQueue(cluster, topic, group);
         queue.note().ifPresent(spec.commandLine().getErr()::println);
-        Silence silence = new Silence(spec, "waiting for records to take; Ctrl-C ends");
+        Silence silence = new Silence(spec, "waiting for records to take; press Ctrl-C to exit");
         try (Interruption interruption = new Interruption(spec.commandLine().getErr());
                 Decoder decoder = decoding.open(cluster, spec.commandLine());
                 ShareConsumer<byte[], byte[]> consumer = cluster.shareConsumer(config())) {

@@ -47,7 +47,8 @@ record RegistryAddresses(List<URI> urls, Optional<String> clusterId) {
     }
 
     private static URI url(String text) {
-        String refusal = "'" + withoutLogin(text) + "' is no URL of a schema registry, such as http://localhost:8081";
+        String refusal = "'" + withoutLogin(text)
+                + "' is not a valid schema registry URL; expected a URL such as http://localhost:8081";
         try {
             URI url = new URI((text.contains("://") ? text : "http://" + text).replaceFirst("/+$", ""));
             if (url.getHost() == null

@@ -199,7 +199,9 @@ public final class RegistryClient implements AutoCloseable {
                         || e instanceof SSLException;
                 if (method.equals("DELETE") && !isUnsent) {
                     throw new CommandFailedException(
-                            "no answer from " + failures.getLast() + "; it may have deleted or not", e);
+                            "no response from " + failures.getLast()
+                                    + "; the deletion may or may not have been carried out",
+                            e);
                 }
             }
         }
@@ -208,7 +210,7 @@ public final class RegistryClient implements AutoCloseable {
                         + (failures.isEmpty()
                                 ? ""
                                 : " at " + String.join(", ", failures.subList(0, Math.min(3, failures.size()))))
-                        + "; check its URL, or name one with --schema-registry",
+                        + "; check its URL, or specify one with --schema-registry",
                 last);
     }
 
@@ -244,7 +246,8 @@ public final class RegistryClient implements AutoCloseable {
                     endpoint.authorization.isPresent()
                             ? "the registry at " + endpoint + " does not know the user, or the password is wrong"
                             : "the registry at " + endpoint
-                                    + " asks for a login: set basic.auth.user.info=USER:PASSWORD in the client's file");
+                                    + " requires authentication: set basic.auth.user.info=USER:PASSWORD in"
+                                    + " the client configuration file");
         }
         JsonNode answer = parse(response.body());
         if (status / 100 == 2 && !answer.isMissingNode()) {
@@ -258,7 +261,8 @@ public final class RegistryClient implements AutoCloseable {
                     answer.path("message").asText("status " + status));
         }
         throw new ForeignAnswer(
-                status, answer.path("message").asText("status " + status + ", and no answer of a registry"));
+                status,
+                answer.path("message").asText("status " + status + ", and the response is not from a schema registry"));
     }
 
     private static JsonNode parse(String body) {
@@ -304,7 +308,7 @@ public final class RegistryClient implements AutoCloseable {
     private static String reason(IOException failure) {
         return switch (failure) {
             case ConnectException e -> "no connection";
-            case HttpTimeoutException e -> "no answer in time";
+            case HttpTimeoutException e -> "timed out";
             case SSLException e -> "no TLS connection: " + Failures.line(e);
             default -> Failures.line(failure);
         };

@@ -13,7 +13,8 @@ public final class RegistryOptions {
     @Option(
             names = "--schema-registry",
             paramLabel = "URL[,URL...]",
-            description = "The schema registry (default: " + SETTING + " in --client-config, else the cluster's own).")
+            description = "The URL of the schema registry (default: " + SETTING
+                    + " in --client-config, otherwise the cluster's own registry).")
     private @Nullable String urls;
 
     /** Returns a client, which connects with its first request. */

@@ -56,7 +56,7 @@ public record SchemaFile(SchemaType type, String text) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw new CommandFailedException(
-                        name + " has more than " + (MAX_BYTES >> 20) + " MB, and is no schema");
+                        name + " is larger than " + (MAX_BYTES >> 20) + " MB, which is too large for a schema");
             }
             text = UserText.decode(bytes);
         } catch (FileSystemException e) {
@@ -70,8 +70,8 @@ public record SchemaFile(SchemaType type, String text) {
         return new SchemaFile(
                 type.or(() -> typeOf(name, text))
                         .orElseThrow(() -> new CommandFailedException(
-                                name + " looks like no schema of Avro, Protobuf or JSON Schema;"
-                                        + " 'barnabas schema register' takes its --type")),
+                                name + " does not look like an Avro, Protobuf or JSON schema; specify the type"
+                                        + " with --type in 'barnabas schema register'")),
                 text);
     }
 

@@ -39,8 +39,9 @@ final class ImportMode implements AutoCloseable {
         for (String scope : Stream.concat(contexts.stream(), subjects.stream()).toList()) {
             Optional<String> own = SubjectSetting.MODE.own(registry, scope);
             if (own.equals(Optional.of(IMPORT))) {
-                err.println(Controls.shown(RegistryContent.name(scope) + " was in IMPORT mode before, and stays so; "
-                        + command(scope, "default") + " ends that"));
+                err.println(Controls.shown(RegistryContent.name(scope)
+                        + " was already in IMPORT mode and stays in it; to leave that mode, run "
+                        + command(scope, "default")));
             } else if (own.isPresent() || contexts.contains(scope)) {
                 SubjectSetting.MODE.set(registry, scope, IMPORT, true);
                 before.put(scope, own);
@@ -50,7 +51,7 @@ final class ImportMode implements AutoCloseable {
 
     private void interrupted() {
         restore();
-        err.println("the import is not complete; run again, it copies the rest");
+        err.println("the import is not complete; run it again to copy the rest");
         err.flush();
     }
 
@@ -71,7 +72,7 @@ final class ImportMode implements AutoCloseable {
                 }
             } catch (RegistryRefusal | CommandFailedException e) {
                 err.println(Controls.shown(RegistryContent.name(scope) + " may still be in IMPORT mode ("
-                        + Failures.line(e) + "); " + command(scope, mode.orElse("default")) + " ends that"));
+                        + Failures.line(e) + "); to leave that mode, run " + command(scope, mode.orElse("default"))));
                 isRestored = false;
             }
         }
@@ -91,7 +92,7 @@ final class ImportMode implements AutoCloseable {
             Runtime.getRuntime().removeShutdownHook(atExit);
         }
         if (!isRestored) {
-            throw new CommandFailedException("the modes are not all restored");
+            throw new CommandFailedException("not all modes were restored");
         }
     }
 }

@@ -76,6 +76,6 @@ final class MeaningWarnings {
     }
 
     private static List<String> notChecked(Exception cause) {
-        return List.of("It was not checked whether values change their meaning: " + cause.getMessage());
+        return List.of("Could not check whether values change their meaning: " + cause.getMessage());
     }
 }

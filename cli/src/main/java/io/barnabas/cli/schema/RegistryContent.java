@@ -102,8 +102,8 @@ public record RegistryContent(
     private void readSubject(RegistryClient registry, String subject) {
         Set<VersionRef> all = versions(registry, subject, true);
         if (all.isEmpty()) {
-            throw new CommandFailedException("the other registry lists subject '" + subject + "' but none of its"
-                    + " versions; if it was deleted a moment ago, run the import again");
+            throw new CommandFailedException("the source registry lists subject '" + subject
+                    + "' but none of its versions; if it was deleted a moment ago, run the import again");
         }
         Set<VersionRef> active = versions(registry, subject, false);
         for (VersionRef version : all) {

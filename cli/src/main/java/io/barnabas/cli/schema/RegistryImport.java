@@ -140,8 +140,8 @@ final class RegistryImport {
                 .map(reference -> VersionRef.ofReference(reference, version.subject()))
                 .filter(reference -> !copy(reference, depth + 1))
                 .findFirst();
-        missing.ifPresent(
-                reference -> failures.add(version + " is not imported: it refers to " + reference + ", which is not"));
+        missing.ifPresent(reference -> failures.add(
+                version + " is not imported: it refers to " + reference + ", which is not imported either"));
         boolean isThere = missing.isEmpty() && attempt(version.toString(), () -> register(version, schema));
         tried.put(version, isThere);
         return isThere;
@@ -193,7 +193,7 @@ final class RegistryImport {
         return "Imported " + Counts.of(copied, "version") + " and " + Counts.of(configured, "config") + ", with "
                 + Counts.of(modes, "mode") + " and " + Counts.of(associated, "association") + "; " + present + " of "
                 + Counts.of(content.versions().size(), "version") + " in "
-                + Counts.of(content.subjects().size(), "subject") + " were here already";
+                + Counts.of(content.subjects().size(), "subject") + " were already present";
     }
 
     List<String> failures() {

@@ -22,8 +22,10 @@ import picocli.CommandLine.Spec;
 /** The command that says whether a schema is compatible with a subject, and why not. */
 @Command(
         name = "check",
-        description =
-                "Say whether a schema is valid and compatible with a subject, and why not; exit code 1 when it is not. Changes nothing.",
+        description = {
+            "Check whether a schema is valid and compatible with a subject, without registering it.",
+            "If the schema is invalid or incompatible, the command shows why, and the exit code is 1."
+        },
         footer = {
             "",
             "Examples:",
@@ -65,7 +67,7 @@ final class SchemaCheckCommand implements Callable<Integer> {
             if (!mode.equals("READWRITE")) {
                 spec.commandLine()
                         .getErr()
-                        .println(Controls.shown(subject + " takes no new schema while its mode is " + mode));
+                        .println(Controls.shown(subject + " does not accept new schemas while its mode is " + mode));
             }
             boolean isCompatible = answer.path("is_compatible").asBoolean();
             List<String> reasons =
@@ -86,7 +88,7 @@ final class SchemaCheckCommand implements Callable<Integer> {
             } else if (isCompatible && client.find(versions).isEmpty()) {
                 out.println("Valid; " + subject + " has no version to compare it with");
             } else if (isCompatible && level.equals("NONE")) {
-                out.println("Valid; not compared, since the compatibility of " + subject + " is NONE");
+                out.println("Valid; not compared, because the compatibility of " + subject + " is NONE");
             } else {
                 if (!isCompatible) {
                     // Without verbose the registry refuses an invalid schema, instead of calling it incompatible.

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of schema commands. */
 @Command(
         name = "schema",
-        description = "Show, register, check and delete the schemas of records.",
+        description = "Manage the schemas in the schema registry.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {

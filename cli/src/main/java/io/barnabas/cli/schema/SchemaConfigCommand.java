@@ -19,8 +19,7 @@ import picocli.CommandLine.Spec;
 /** The command that shows and sets compatibility and mode. */
 @Command(
         name = "config",
-        description =
-                "Show or set the compatibility and the mode of a subject, of a context, or of the whole registry.",
+        description = "Show or set the compatibility level and the mode of a subject, a context or the whole registry.",
         mixinStandardHelpOptions = true,
         footer = {
             "",
@@ -53,13 +52,14 @@ final class SchemaConfigCommand implements Runnable {
     @Option(
             names = "--compatibility",
             paramLabel = "LEVEL",
-            description = "backward, forward or full, each also with -transitive; none; or default, which inherits it.")
+            description = "The compatibility level: backward, forward or full (each also with -transitive),"
+                    + " none, or default to inherit the level.")
     private Optional<String> compatibility = Optional.empty();
 
     @Option(
             names = "--mode",
             paramLabel = "MODE",
-            description = "readwrite, readonly, readonly-override, import, or default.")
+            description = "The mode: readwrite, readonly, readonly-override, import, or default to inherit the mode.")
     private Optional<String> mode = Optional.empty();
 
     @Override

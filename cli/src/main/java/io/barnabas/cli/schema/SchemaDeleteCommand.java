@@ -21,8 +21,10 @@ import picocli.CommandLine.Parameters;
 /** The command that deletes a subject or one of its versions. */
 @Command(
         name = "delete",
-        description =
-                "Delete a subject, or one version. Records that were written with it stay readable, unless --permanent is given.",
+        description = {
+            "Delete a subject or one of its versions.",
+            "Records that were written with a deleted schema stay readable, unless --permanent is given."
+        },
         footer = {
             "",
             "Examples:",
@@ -51,7 +53,8 @@ final class SchemaDeleteCommand implements Runnable {
 
     @Option(
             names = "--permanent",
-            description = "Remove the schemas for good, soft-deleted ones too. Asks first, also without a terminal.")
+            description = "Permanently remove the schemas, including soft-deleted versions. Requires"
+                    + " confirmation, or --yes without a terminal.")
     private boolean permanent;
 
     @Override
@@ -78,10 +81,10 @@ final class SchemaDeleteCommand implements Runnable {
                 return;
             }
             if (!softDelete(client, path) && !permanent) {
-                out.println("Soft-deleted already: " + what + "; --permanent removes it for good");
+                out.println("Already soft-deleted: " + what + "; use --permanent to remove it permanently");
             } else if (permanent) {
                 purge(client, path);
-                out.println("Deleted " + what + " for good");
+                out.println("Permanently deleted " + what);
             } else {
                 out.println("Deleted " + what + "; records that were written with it stay readable");
             }
@@ -90,7 +93,8 @@ final class SchemaDeleteCommand implements Runnable {
 
     private String loss(String what) {
         return permanent
-                ? "This removes " + what + " for good. Records that name such a schema cannot be decoded afterwards."
+                ? "This permanently removes " + what
+                        + ". Records that refer to a removed schema can no longer be decoded."
                 : "This deletes " + what
                         + ". Producers no longer find it; records that were written with it stay readable.";
     }
@@ -106,7 +110,7 @@ final class SchemaDeleteCommand implements Runnable {
             if (!e.is(RegistryError.NO_SUCH_PATH)) {
                 throw e;
             }
-            return List.of(loss(what), "This registry cannot say in advance whether it would refuse.");
+            return List.of(loss(what), "This registry cannot check in advance whether it would reject the deletion.");
         }
         return List.of(loss(what));
     }
@@ -132,7 +136,7 @@ final class SchemaDeleteCommand implements Runnable {
         try {
             client.delete(path + "?permanent=true");
         } catch (RegistryRefusal e) {
-            throw new CommandFailedException("it is soft-deleted, but not removed for good: " + e.getMessage(), e);
+            throw new CommandFailedException("it is soft-deleted, but not permanently removed: " + e.getMessage(), e);
         }
     }
 }

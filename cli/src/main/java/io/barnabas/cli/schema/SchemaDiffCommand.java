@@ -48,10 +48,14 @@ final class SchemaDiffCommand implements Runnable {
             index = "1",
             paramLabel = "FROM",
             arity = "0..1",
-            description = "A version (default: the one before the latest).")
+            description = "The first version to compare (default: the version before the latest).")
     private Optional<String> from = Optional.empty();
 
-    @Parameters(index = "2", paramLabel = "TO", arity = "0..1", description = "Another version (default: the latest).")
+    @Parameters(
+            index = "2",
+            paramLabel = "TO",
+            arity = "0..1",
+            description = "The second version to compare (default: the latest).")
     private String to = VersionRef.LATEST;
 
     @Override
@@ -63,7 +67,7 @@ final class SchemaDiffCommand implements Runnable {
             RemoteSchemas schemas = new RemoteSchemas(client);
             print(before, after, SchemaChanges.between(schemas.parse(before), schemas.parse(after)));
         } catch (SchemaException e) {
-            throw new CommandFailedException("one of the versions is no valid schema: " + e.getMessage(), e);
+            throw new CommandFailedException("one of the versions is not a valid schema: " + e.getMessage(), e);
         }
     }
 
@@ -71,7 +75,7 @@ final class SchemaDiffCommand implements Runnable {
         JsonNode versions = client.get(RegistryClient.subject(subject) + "/versions");
         if (versions.size() < 2) {
             throw new CommandFailedException(
-                    "subject '" + subject + "' has one version only; 'barnabas schema get' prints it");
+                    "subject '" + subject + "' has only one version; 'barnabas schema get' prints it");
         }
         return versions.get(versions.size() - 2).asText();
     }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 /** The command that prints a schema. */
 @Command(
         name = "get",
-        description = "Print a schema: the latest version of a subject, another one, or the one with an id.",
+        description = "Print a schema by subject and version, or by id.",
         footer = {
             "",
             "Examples:",
@@ -50,16 +50,19 @@ final class SchemaGetCommand implements Runnable {
     @Mixin
     private VersionOption version;
 
-    @Parameters(paramLabel = "SUBJECT", arity = "0..1", description = "The subject; with --id it names the context.")
+    @Parameters(
+            paramLabel = "SUBJECT",
+            arity = "0..1",
+            description = "The subject. With --id, the subject selects the context.")
     private String subject = "";
 
-    @Option(names = "--id", paramLabel = "ID", description = "The id or the GUID that records carry.")
+    @Option(names = "--id", paramLabel = "ID", description = "The schema id or GUID, as stored in records.")
     private Optional<String> id = Optional.empty();
 
     @Override
     public void run() {
         if (id.isPresent() ? version.of(subject).isPresent() : subject.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "give either SUBJECT, perhaps with --version, or --id");
+            throw new ParameterException(spec.commandLine(), "give either SUBJECT, optionally with --version, or --id");
         }
         String path = id.map(text -> RemoteSchemas.path(parse(text), subject))
                 .orElseGet(() -> version.of(subject)

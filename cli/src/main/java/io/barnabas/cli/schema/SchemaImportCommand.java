@@ -23,9 +23,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "import",
         description = {
-            "Copy another registry with its ids, versions, references, soft-deleted versions, configs, aliases, modes"
-                    + " and associations, and compare the two. Exit code 1 if they differ.",
-            "Run again, it copies what is new. Clients cannot register schemas here while it runs."
+            "Import another schema registry, and compare the two registries afterwards.",
+            "The import copies ids, versions, references, soft-deleted versions, configs, aliases, modes"
+                    + " and associations. Run it again to copy what has been added since. Clients cannot register"
+                    + " schemas in this registry during the import. The exit code is 1 if the registries differ."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -45,13 +46,14 @@ final class SchemaImportCommand implements Runnable {
     @Mixin
     private RegistryOptions registry;
 
-    @Parameters(paramLabel = "URL", description = "The other registry, which is only read.")
+    @Parameters(paramLabel = "URL", description = "The URL of the source registry, which is not modified.")
     private String url;
 
     @Option(
             names = "--source-config",
             paramLabel = "FILE",
-            description = "How to log in there, as for serializers: basic.auth.user.info=USER:PASSWORD, and ssl.*.")
+            description = "A properties file with the settings for the source registry, as for serializers:"
+                    + " basic.auth.user.info=USER:PASSWORD and ssl.*.")
     private Optional<Path> sourceConfig = Optional.empty();
 
     @Override
@@ -74,15 +76,15 @@ final class SchemaImportCommand implements Runnable {
             Comparison comparison = new RegistryComparison(RegistryContent.read(source), target).compare();
             ComparisonReport.print(comparison, out);
             ComparisonReport.requireEqual(
-                    comparison, "the import is not complete. Remove the causes and run it again; it copies the rest");
+                    comparison, "the import is not complete. Fix the causes and run it again to copy the rest");
             if (!copying.failures().isEmpty()) {
                 throw new CommandFailedException("the import is not complete: "
                         + Counts.of(copying.failures().size(), "failure"));
             }
-            out.println("Compared with the other registry: all that it lists is here");
+            out.println("Compared with the source registry: everything that it lists is present");
             if (!content.hasAllSettings()) {
-                out.println("It does not list the configs and modes of subjects without versions, apart from aliases;"
-                        + " set any such with 'barnabas schema config SUBJECT'");
+                out.println("The source registry does not list the configs and modes of subjects that have no"
+                        + " versions, except for aliases; set those with 'barnabas schema config SUBJECT'");
             }
         }
     }

@@ -19,29 +19,31 @@ final class SchemaInput {
     @Parameters(
             index = "0",
             paramLabel = "SUBJECT",
-            description = "The subject; TOPIC-value for the values of a topic.")
+            description = "The subject, such as TOPIC-value for the values of a topic.")
     private String subject;
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "The file of the schema; - for stdin.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "The schema file, or - for standard input.")
     private String file;
 
     @Option(
             names = "--type",
             paramLabel = "TYPE",
             completionCandidates = Types.class,
-            description = "avro, protobuf or json (default: by the file's extension or content).")
+            description = "The schema type: avro, protobuf or json (default: detected from the file's extension"
+                    + " or content).")
     private Optional<SchemaType> type = Optional.empty();
 
     @Option(
             names = "--reference",
             paramLabel = "NAME=SUBJECT[:VERSION]",
-            description =
-                    "A schema that this one uses as NAME: an Avro type, an imported file, a $$ref; may be given again.")
+            description = "A schema that this schema refers to as NAME, which is an Avro type, an imported file"
+                    + " or a $$ref. May be repeated.")
     private Map<String, String> references = new LinkedHashMap<>();
 
     @Option(
             names = "--normalize",
-            description = "Take schemas that differ only in an order without meaning as the same.")
+            description = "Normalize the schema, so that schemas that differ only in insignificant ordering are"
+                    + " treated as equal.")
     private boolean normalize;
 
     /** The types as they are typed, for completion. */

@@ -41,10 +41,10 @@ final class SchemaListCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only subjects that begin with this.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "List only subjects that start with this prefix.")
     private String prefix = "";
 
-    @Option(names = "--deleted", description = "Also subjects that are soft-deleted.")
+    @Option(names = "--deleted", description = "Include soft-deleted subjects.")
     private boolean deleted;
 
     @Override

@@ -19,8 +19,10 @@ import picocli.CommandLine.Spec;
 /** The command that registers a schema under a subject. */
 @Command(
         name = "register",
-        description =
-                "Add a schema to a subject, if it is compatible. One that the subject has already keeps its version.",
+        description = {
+            "Register a schema under a subject, if it is compatible.",
+            "If the subject already has the schema, the schema keeps its version number."
+        },
         mixinStandardHelpOptions = true,
         footer = {
             "",

@@ -197,7 +197,7 @@ public final class Confirmation {
                         .forEach(command.commandLine().getErr()::println);
             }
             throw new CommandFailedException(
-                    "nothing was changed: there is no terminal to ask for confirmation; add --yes to" + " confirm");
+                    "nothing was changed: there is no terminal to ask for confirmation; add --yes to confirm");
         }
     }
 

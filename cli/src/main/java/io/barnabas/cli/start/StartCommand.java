@@ -239,7 +239,7 @@ public final class StartCommand implements Runnable {
         }
         if (secure && !cluster.isSecure()) {
             throw new CommandFailedException("the cluster in " + directory
-                    + " is not secure; see docs/operate/secure-an-existing-cluster.md, or choose another" + " --dir");
+                    + " is not secure; see docs/operate/secure-an-existing-cluster.md, or choose another --dir");
         }
         // The options apply to all nodes, so that --port keeps naming the same one.
         return StartableNodes.of(withOptions(cluster)).cluster();

@@ -88,7 +88,7 @@ public final class BarnabasExtension
     private LocalNode running(int node) {
         LocalNode known = cluster().node(node);
         if (known.process().isEmpty()) {
-            throw new IllegalStateException("node " + node + " does not run");
+            throw new IllegalStateException("node " + node + " is not running");
         }
         return known;
     }
@@ -110,7 +110,8 @@ public final class BarnabasExtension
     }
 
     private LocalCluster cluster() {
-        return cluster.orElseThrow(() -> new IllegalStateException("the cluster runs only while tests do"));
+        return cluster.orElseThrow(
+                () -> new IllegalStateException("the cluster is available only while tests are running"));
     }
 
     /** Called by JUnit for a class and for each of its nested classes, which share the cluster. */
@@ -136,7 +137,7 @@ public final class BarnabasExtension
             Runtime.getRuntime().addShutdownHook(atExit);
             start();
         } catch (IOException e) {
-            throw new UncheckedIOException("no directory for the cluster", e);
+            throw new UncheckedIOException("cannot create a directory for the cluster", e);
         }
     }
 

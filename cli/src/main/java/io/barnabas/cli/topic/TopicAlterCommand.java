@@ -80,7 +80,7 @@ final class TopicAlterCommand implements Runnable {
     @Option(
             names = "--no-wait",
             description =
-                    "Do not wait until the replication factor is reached. The change continues in the" + " background.")
+                    "Do not wait until the replication factor is reached. The change continues in the background.")
     private boolean noWait;
 
     @ArgGroup(exclusive = false, multiplicity = "1")

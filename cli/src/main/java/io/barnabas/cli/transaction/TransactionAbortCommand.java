@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
         name = "abort",
         description = {
             "Abort the open transaction of a transactional id, and fence its producer.",
-            "With --partition, end a transaction there that no coordinator knows of any more."
+            "With --partition, abort a hanging transaction that no coordinator knows about."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -84,8 +84,8 @@ final class TransactionAbortCommand implements Runnable {
                 required = true,
                 paramLabel = "TOPIC[:P]",
                 converter = PartitionRef.Converter.class,
-                description =
-                        "Where the transaction is open, as 'transaction hanging' shows it; a topic stands for all its partitions.")
+                description = "The partition with the open transaction, as shown by 'transaction hanging'. A"
+                        + " topic name selects all its partitions.")
         private PartitionRef where;
 
         @Option(
@@ -120,8 +120,7 @@ final class TransactionAbortCommand implements Runnable {
         }
         cluster.get(admin.fenceProducers(List.of(id)).all());
         report.messages()
-                .println("Transactional id " + id
-                        + " has no open transaction any more; the producer that had it is fenced");
+                .println("Transactional id " + id + " no longer has an open transaction, and its producer is fenced");
     }
 
     private List<String> preview(Admin admin, String id, TransactionDescription transaction) {
@@ -130,7 +129,7 @@ final class TransactionAbortCommand implements Runnable {
                 .sorted(PartitionRef.ORDER)
                 .map(PartitionRef::name)
                 .toList();
-        String fenced = "This fences the producer of " + id + ", which has to start again.";
+        String fenced = "This fences the producer of " + id + ", which must be restarted.";
         return transaction.state() == TransactionState.ONGOING && !partitions.isEmpty()
                 ? List.of(
                         fenced, "It discards what the open transaction has written to " + Words.some(partitions) + ".")
@@ -148,8 +147,8 @@ final class TransactionAbortCommand implements Runnable {
             short error = node.call(ApiKeys.END_TXN, END_TXN_VERSION, probe, EndTxnResponseData.class)
                     .errorCode();
             if (error == Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code()) {
-                throw new CommandFailedException("this user may not write to transactional id " + id
-                        + "; 'barnabas acl list' shows the access rules");
+                throw new CommandFailedException("this user is not authorized to write to transactional id " + id
+                        + "; 'barnabas acl list' shows the ACLs");
             }
         } catch (IOException e) {
             throw new CommandFailedException("cannot check this user's permissions: " + Failures.line(e), e);
@@ -182,7 +181,8 @@ final class TransactionAbortCommand implements Runnable {
 
     private static String describe(TopicPartition partition, ProducerState state) {
         return "the transaction of producer " + state.producerId() + " in " + PartitionRef.name(partition)
-                + " from offset " + state.currentTransactionStartOffset().getAsLong() + " on";
+                + " that starts at offset "
+                + state.currentTransactionStartOffset().getAsLong();
     }
 
     /** Returns those of the named partitions in which the producer has a transaction open; fails when there is none. */
@@ -199,7 +199,7 @@ final class TransactionAbortCommand implements Runnable {
         if (open.isEmpty()) {
             throw new CommandFailedException("producer " + in.producer + " has no transaction open in "
                     + (in.where.partition().isEmpty() ? in.where.topic() : PartitionRef.name(partitions.getFirst()))
-                    + "; 'barnabas transaction hanging' shows all");
+                    + "; 'barnabas transaction hanging' lists the open transactions");
         }
         return open;
     }
@@ -214,13 +214,13 @@ final class TransactionAbortCommand implements Runnable {
             owner = transactions.owner(partition, producer).or(() -> transactions.owner(partition, producer));
         } catch (CommandFailedException e) {
             throw new CommandFailedException(
-                    "not aborted, as its coordinator may know the transaction and not all of them can be asked: "
-                            + e.getMessage(),
+                    "not aborted, because a coordinator may know the transaction and not all coordinators"
+                            + " are reachable: " + e.getMessage(),
                     e);
         }
         owner.map(OpenTransactions.Owner::transactionalId).ifPresent(id -> {
             throw new CommandFailedException("not aborted: this is a live transaction of the transactional id " + id
-                    + "; 'barnabas transaction abort " + id + "' aborts it in all partitions and tells its producer");
+                    + "; 'barnabas transaction abort " + id + "' aborts it in all partitions and fences its producer");
         });
     }
 

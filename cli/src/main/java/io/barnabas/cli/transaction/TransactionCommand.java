@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** The group of commands about transactions. */
 @Command(
         name = "transaction",
-        description = "Show transactions, find those that hold consumers back, and abort them.",
+        description = "Inspect transactions, find those that block consumers, and abort them.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {

@@ -20,7 +20,8 @@ import picocli.CommandLine.Spec;
 /** Shows one transactional id. */
 @Command(
         name = "describe",
-        description = "Show the producer of a transactional id, and the start and partitions of its open transaction.",
+        description = "Show the producer of a transactional id, and the start time and partitions of its open"
+                + " transaction.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas transaction describe orders-writer"})
 final class TransactionDescribeCommand implements Runnable {
@@ -34,7 +35,7 @@ final class TransactionDescribeCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Parameters(paramLabel = "TRANSACTIONAL_ID", description = "As the producer's transactional.id says.")
+    @Parameters(paramLabel = "TRANSACTIONAL_ID", description = "The producer's transactional.id.")
     private String id;
 
     @Override

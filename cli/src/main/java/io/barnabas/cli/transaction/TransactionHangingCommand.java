@@ -20,8 +20,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "hanging",
         description = {
-            "Show which open transactions hold back consumers that read committed records only.",
-            "For each: the partition, the last write, the producer, the transactional id, and what ends it."
+            "List the open transactions that block read_committed consumers.",
+            "The output shows each transaction's partition, last write, producer and transactional id, and"
+                    + " what will end the transaction."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas transaction hanging"})

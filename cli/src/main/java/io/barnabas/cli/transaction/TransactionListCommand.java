@@ -37,14 +37,14 @@ final class TransactionListCommand implements Runnable {
     @Mixin
     private Output output;
 
-    @Option(names = "--open", description = "Only those with an open transaction.")
+    @Option(names = "--open", description = "List only ids with an open transaction.")
     private boolean open;
 
     @Option(
             names = "--open-for",
             paramLabel = "TIME",
             converter = Durations.Converter.class,
-            description = "Only those whose transaction has been open for at least this time, such as 30s or 5m.")
+            description = "List only ids whose transaction has been open for at least this time, such as 30s or 5m.")
     private @Nullable Duration openFor;
 
     @Override

@@ -179,7 +179,7 @@ class ExportApplyTest {
                 .zipSatisfy(
                         List.of(
                                 "<stdin>:4: .*cannot be reduced",
-                                "<stdin>:5: .*needs as many nodes.*",
+                                "<stdin>:5: .*needs that many nodes.*",
                                 "<stdin>:7: .*compression.type=zip is refused.*",
                                 "<stdin>:8: .*did you mean retention.ms\\?",
                                 "<stdin>:10: topic new: .*replication factor.*",

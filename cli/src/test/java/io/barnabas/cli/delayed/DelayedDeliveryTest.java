@@ -186,7 +186,7 @@ class DelayedDeliveryTest {
                 .isEmpty();
         assertThat(Run.with("a", ("produce theirs --at +1h" + asAnna).split(" "))
                         .err())
-                .contains("may not write");
+                .contains("not authorized to write");
         assertThat(Run.of(("delayed list mine" + asAnna).split(" ")).err()).contains("may not read topic 'mine'");
         assertThat(Run.of(("topic create later.other --config follows=x --config delay.schedule=true" + asAnna)
                                 .split(" "))

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The demo, as a newcomer runs it. It checks its own claims and fails when one does not hold. */
 class DemoIT {
 
-    private static final Pattern SILENCE = Pattern.compile("longest silence seen by the tail: (\\d+) ms");
+    private static final Pattern SILENCE = Pattern.compile("longest pause seen by the tail: (\\d+) ms");
     private static final Pattern KILL = Pattern.compile("Killed node (\\d) \\(kill -9\\), the leader of flights:\\d");
     /** Far above what a failover takes, far below a session timeout: on a loaded machine elections are slow. */
     private static final long MAX_SILENCE_MS = 8_000;
@@ -43,7 +43,8 @@ class DemoIT {
         assertThat(demo.exit()).isZero();
         assertThat(demo.out())
                 .contains("A quorum of 3 nodes serves", "Created topic flights: 6 partitions", "Killed node")
-                .contains("is back and has caught up", "Read everything back: 5000 records, none lost, none doubled");
+                .contains(
+                        "is back and has caught up", "Read everything back: 5000 records, none lost, none duplicated");
         assertThat(demo.out())
                 .as("the records that were read back are those that were acknowledged")
                 .contains("Produced 4200 flights with acks=all", "all 800 live flights were acknowledged");
@@ -60,7 +61,9 @@ class DemoIT {
         Matcher kill = KILL.matcher(out);
         assertThat(kill.find()).as(out).isTrue();
         int killed = Integer.parseInt(kill.group(1));
-        assertThat(out).containsPattern("node [1-3] leads now").doesNotContain("node " + killed + " leads now");
+        assertThat(out)
+                .containsPattern("node [1-3] is now the leader")
+                .doesNotContain("node " + killed + " is now the leader");
         for (LocalNode node :
                 LocalCluster.find(scratch.resolve("demo")).orElseThrow().nodes()) {
             assertThat(Files.readAllLines(node.log()))

@@ -140,7 +140,7 @@ class FailoverTest {
                         .get())
                 .containsEntry(partition, new OffsetAndMetadata(7));
         STANDBY.write(partition, 11, 12);
-        assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("move to cluster");
+        assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("move it to cluster");
         assertThat(STANDBY.succeed("link failover drained --drain")).contains("Nothing is lost", "already failed over");
     }
 

@@ -66,7 +66,7 @@ class SecureLaterIT {
         succeedInShell("user add reader --read kept --save reader.properties" + login);
         Run refused = run("a\n", "produce kept --client-config ./reader.properties");
         assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains("may not write to kept", "barnabas acl add");
+        assertThat(refused.err()).contains("not authorized to write to kept", "barnabas acl add");
         succeed("acl add reader create topic:own" + login);
         assertThat(succeed("topic create own --client-config ./reader.properties"))
                 .as("of a user who may not read its settings")

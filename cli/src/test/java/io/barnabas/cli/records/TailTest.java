@@ -102,7 +102,7 @@ class TailTest {
 
             assertThatThrownBy(() -> tail.run(true, () -> true, record -> true))
                     .isInstanceOf(CommandFailedException.class)
-                    .hasMessageContaining("t-0 has no offset 1, it holds 2 to 5");
+                    .hasMessageContaining("t-0 has no offset 1; its offsets range from 2 to 5");
         }
     }
 

@@ -59,7 +59,7 @@ class RegistryClientTest {
             if (isSent) {
                 client.get("/subjects");
             } else {
-                assertThatThrownBy(() -> client.get("/subjects")).hasMessageContaining("asks for a login");
+                assertThatThrownBy(() -> client.get("/subjects")).hasMessageContaining("requires authentication");
             }
             assertThat(registry.logins().contains("Basic YW5uYTpwdw==")).isEqualTo(isSent);
         }
@@ -76,7 +76,7 @@ class RegistryClientTest {
             assertThat(registry.logins()).containsExactly("Basic YW5uYTpwdw==");
         }
         assertThatThrownBy(() -> RegistryAddresses.parse("http://anna:p w@host"))
-                .hasMessageContaining("'http://host' is no URL");
+                .hasMessageContaining("'http://host' is not a valid schema registry URL");
     }
 
     @Test

@@ -161,7 +161,7 @@ class SchemaCommandsTest {
             away.goAway();
             Run run = run("", "tail orders --from beginning --no-follow --decode --schema-registry " + away.url());
             assertThat(run.out()).isEqualTo(done("tail orders --from beginning --no-follow"));
-            assertThat(run.err()).containsOnlyOnce("not decoded");
+            assertThat(run.err()).containsOnlyOnce("not be decoded");
             assertThat(away.logins()).hasSize(1);
         }
     }
@@ -268,7 +268,7 @@ class SchemaCommandsTest {
             put(source, ":.far:pay", 1, 7, " \"int\" ", "[]");
 
             assertThat(done("schema import " + source.url()))
-                    .contains("1 version and 1 config, with 1 mode and 1 association", "subjects without versions")
+                    .contains("1 version and 1 config, with 1 mode and 1 association", "subjects that have no versions")
                     .contains("note: mode of the registry: in force: READONLY in the source, READWRITE in the copy");
             assertThat(done("schema import " + source.url())).contains("0 configs, with 0 modes and 0 associations");
             assertThat(done("schema get :.far:bill")).contains("int");

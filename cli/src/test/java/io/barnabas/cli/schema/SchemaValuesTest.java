@@ -57,6 +57,6 @@ class SchemaValuesTest {
 
         Run tail = run("", "tail levels --from beginning --no-follow --decode", 0);
         assertThat(tail.out()).contains("1.5");
-        assertThat(tail.err()).containsOnlyOnce("not decoded").contains("ends within double");
+        assertThat(tail.err()).containsOnlyOnce("not be decoded").contains("ends within double");
     }
 }

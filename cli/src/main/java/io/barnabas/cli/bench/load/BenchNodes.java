@@ -25,7 +25,8 @@ public final class BenchNodes {
             names = "--pids",
             paramLabel = "PID",
             split = ",",
-            description = "The nodes' processes on this machine, to tell their processor time, memory and threads.")
+            description = "The process ids of the nodes on this machine, used to report their CPU time, memory"
+                    + " and threads.")
     private List<Long> pids = List.of();
 
     /** The directory of the nodes' data, if this process has started them. */
@@ -78,7 +79,8 @@ public final class BenchNodes {
     private static double cpuSeconds(long pid) {
         Duration cpu = ProcessHandle.of(pid)
                 .flatMap(process -> process.info().totalCpuDuration())
-                .orElseThrow(() -> new CommandFailedException("no process " + pid + " runs here; see --pids"));
+                .orElseThrow(() ->
+                        new CommandFailedException("no process " + pid + " is running on this machine; see --pids"));
         return cpu.toNanos() / NANOS;
     }
 

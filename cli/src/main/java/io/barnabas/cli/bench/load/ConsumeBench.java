@@ -117,8 +117,8 @@ public final class ConsumeBench {
                 if (!records.isEmpty()) {
                     last = now;
                 } else if (now - last > TIMEOUT.toNanos()) {
-                    throw new CommandFailedException(
-                            "no records came for " + TIMEOUT.toSeconds() + " s, with " + open + " not read to the end");
+                    throw new CommandFailedException("no records arrived for " + TIMEOUT.toSeconds() + " s, and " + open
+                            + " were not read to the end");
                 }
             }
         }

@@ -130,7 +130,7 @@ public final class QueueBench {
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
-                throw new CommandFailedException(what + " did not come within " + TIMEOUT.toSeconds() + " s");
+                throw new CommandFailedException(what + " did not arrive within " + TIMEOUT.toSeconds() + " s");
             }
             Pause.ofMillis(1);
         }

@@ -113,7 +113,7 @@ final class QueueCrew implements AutoCloseable {
                 }
                 Thread.sleep(POLL.toMillis());
             }
-            throw new CommandFailedException("the share group did not gather");
+            throw new CommandFailedException("the share group did not form");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException("interrupted", e);

@@ -109,8 +109,8 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
         }
         parameters.forEach((key, value) -> {
             if (all.replace(key, value) == null) {
-                throw new IllegalArgumentException(
-                        "'" + key + "' in '" + text + "' is none of " + kind.defaults.keySet());
+                throw new IllegalArgumentException("'" + key + "' in '" + text
+                        + "' is not a valid parameter; expected one of " + kind.defaults.keySet());
             }
         });
         Workload workload = new Workload(text, kind, all);
@@ -150,8 +150,8 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
                 return kind;
             }
         }
-        throw new IllegalArgumentException("'" + name + "' is none of " + Arrays.toString(Kind.values())
-                + ", produce-small, failover-silent, end-to-end-RATE and omb:NAME");
+        throw new IllegalArgumentException("'" + name + "' is not a valid workload; expected one of "
+                + Arrays.toString(Kind.values()) + ", produce-small, failover-silent, end-to-end-RATE or omb:NAME");
     }
 
     private void requireValidValues() {
@@ -159,14 +159,15 @@ public record Workload(String name, Kind kind, Map<String, String> parameters) {
             List<String> choices = CHOICES.get(key);
             if (choices != null && !choices.contains(value)) {
                 throw new IllegalArgumentException(
-                        "'" + value + "' for " + key + " in '" + name + "' is none of " + choices);
+                        "'" + value + "' for " + key + " in '" + name + "' is not valid; expected one of " + choices);
             }
             try {
                 if (choices == null && !WORDS.contains(key)) {
                     Double.parseDouble(value);
                 }
             } catch (NumberFormatException e) {
-                throw new IllegalArgumentException("'" + value + "' for " + key + " in '" + name + "' is no number", e);
+                throw new IllegalArgumentException(
+                        "'" + value + "' for " + key + " in '" + name + "' is not a number", e);
             }
         });
     }
