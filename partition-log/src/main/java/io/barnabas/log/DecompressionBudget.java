@@ -37,7 +37,7 @@ public final class DecompressionBudget {
 
     /** Creates a budget for a process that has a log to itself, as the tools that inspect a stopped node's files. */
     public static DecompressionBudget alone() {
-        return new DecompressionBudget(new MemoryShare("unpacking records", ALONE));
+        return new DecompressionBudget(new MemoryShare("decompressing records", ALONE));
     }
 
     /** Reads the records of a batch. */
@@ -66,8 +66,8 @@ public final class DecompressionBudget {
     /** Refuses a batch that would take more memory than one borrower gets. */
     public void check(long bytes) throws UnreadableRecordsException {
         if (bytes > largest()) {
-            throw UnreadableRecordsException.broken("unpacking the records would take " + bytes
-                    + " bytes of memory; this node has " + largest() + " for one batch");
+            throw UnreadableRecordsException.broken("decompressing the records would need " + bytes
+                    + " bytes of memory; this node allows " + largest() + " for one batch");
         }
     }
 
@@ -107,7 +107,7 @@ public final class DecompressionBudget {
             share.await(set);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for memory to unpack records");
+            throw new InterruptedIOException("interrupted while waiting for memory to decompress records");
         }
         return new Loan(set);
     }

@@ -128,7 +128,7 @@ public final class MemoryShare {
     private void requireEnough(long bytes) {
         if (bytes > size) {
             throw new IllegalArgumentException(
-                    bytes + " bytes are more than all the memory for " + purpose + ", which is " + size);
+                    bytes + " bytes exceed the total memory for " + purpose + ", which is " + size);
         }
     }
 

@@ -88,7 +88,7 @@ class CommittedTruncationTest {
             transact(leader, 2, CompletableFuture.completedFuture(Optional.empty()))
                     .get();
             assertThat(end(leader, 1, true)).isEqualTo(new AppendOutcome.Appended(4, 0));
-            assertThat(leader.truncationPoint(3).get().toString()).contains("still takes the records of clients");
+            assertThat(leader.truncationPoint(3).get().toString()).contains("still accepts writes from clients");
 
             CompletableFuture<Optional<AppendOutcome.Refused>> coordinator = new CompletableFuture<>();
             CompletableFuture<AppendOutcome> late = transact(leader, 3, coordinator);

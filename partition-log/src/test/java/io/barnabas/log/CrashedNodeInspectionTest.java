@@ -128,7 +128,7 @@ class CrashedNodeInspectionTest {
 
         hosts.start(NODE);
         hosts.stop(NODE);
-        assertThat(verify(data).damage()).singleElement().asString().contains("does not run until it is repaired");
+        assertThat(verify(data).damage()).singleElement().asString().contains("does not start until it is repaired");
     }
 
     @Test
@@ -140,7 +140,7 @@ class CrashedNodeInspectionTest {
                 .satisfiesExactly(
                         journal -> assertThat(journal).contains("round 2 "),
                         gap -> assertThat(gap).startsWith("offsets 1 to 1 were durable"));
-        assertThatThrownBy(() -> verify(root)).hasMessageContaining("in the journal only");
+        assertThatThrownBy(() -> verify(root)).hasMessageContaining("only in the journal");
     }
 
     @Test
@@ -154,7 +154,7 @@ class CrashedNodeInspectionTest {
         TestFolders.delete(root);
         assertThat(verify(data).damage()).anyMatch(fault -> fault.startsWith("the directory is missing"));
         TestFolders.delete(data.resolve("replicas"));
-        assertThat(verify(data).damage()).singleElement().asString().contains("no replica here runs");
+        assertThat(verify(data).damage()).singleElement().asString().contains("no replica here can start");
     }
 
     @Test
@@ -169,7 +169,7 @@ class CrashedNodeInspectionTest {
         try (FileChannel file =
                         FileChannel.open(data.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 FileLock _ = file.lock()) {
-            assertThat(verify(data).outcome().unchecked().orElseThrow()).contains("a node runs");
+            assertThat(verify(data).outcome().unchecked().orElseThrow()).contains("a running node ");
         }
     }
 

@@ -123,8 +123,8 @@ class InspectedReplicaTest {
         assertThat(verify())
                 .filteredOn(finding -> finding.severity() == Finding.Severity.DAMAGE)
                 .singleElement()
-                .satisfies(finding ->
-                        assertThat(finding.fault()).contains("the log was trimmed to offset " + START + " only"));
+                .satisfies(
+                        finding -> assertThat(finding.fault()).contains("the log was trimmed only to offset " + START));
     }
 
     @Test

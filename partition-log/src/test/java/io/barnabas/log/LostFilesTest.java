@@ -161,7 +161,7 @@ class LostFilesTest {
             forgetRecoveryPoints(hosts.directory(VICTIM).resolve("replicas"));
             TestFolders.delete(replicaOf(hosts, lost).resolve("log"));
             hosts.start(VICTIM);
-            assertThat(failure(hosts, lost).orElseThrow()).contains("log is gone");
+            assertThat(failure(hosts, lost).orElseThrow()).contains("log no longer exists");
             append(hosts.leader(whole), "b");
             append(hosts.leader(empty), "b");
             assertThat(Batches.readAll(hosts.leader(whole))).containsExactly("0=a", "1=b");

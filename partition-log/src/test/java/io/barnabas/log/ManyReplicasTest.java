@@ -65,7 +65,7 @@ class ManyReplicasTest {
             ReplicaHost host = hosts.start(1);
             PartitionReplica lost =
                     host.replica(onlySynced.getFirst().partitionId()).orElseThrow();
-            assertThat(lost.status().failure().orElseThrow()).contains("its files are gone");
+            assertThat(lost.status().failure().orElseThrow()).contains("its files are missing");
             for (PartitionReplica replica : lead(host, onlySynced.subList(1, onlySynced.size()))) {
                 await().atMost(Duration.ofMinutes(3))
                         .pollDelay(Duration.ZERO)

@@ -78,7 +78,7 @@ class MinInsyncReplicasTest {
             await().until(() -> leader.insyncDelay().isPresent());
             CompletableFuture<AppendOutcome> repeat = leader.append(sent(), Acks.MAJORITY);
 
-            assertThat(leader.insyncDelay().orElseThrow()).contains("3 replicas that min.insync.replicas asks for");
+            assertThat(leader.insyncDelay().orElseThrow()).contains("3 replicas that min.insync.replicas requires");
             for (AppendOutcome outcome : List.of(original.get(), repeat.get())) {
                 assertThat(outcome)
                         .isInstanceOfSatisfying(

@@ -56,7 +56,7 @@ class RepairTest {
             append(leader, 0, 50);
             assertThatThrownBy(() -> hosts.host(1).repair(group).get())
                     .hasRootCauseInstanceOf(IOException.class)
-                    .hasMessageContaining("is well");
+                    .hasMessageContaining("is healthy");
             breakReplica(hosts, 1, group);
             assertThatThrownBy(() -> hosts.host(1).repair(group).get())
                     .hasMessageContaining("no other replica to copy from");

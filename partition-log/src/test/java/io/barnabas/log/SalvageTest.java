@@ -60,7 +60,7 @@ class SalvageTest {
         hosts.stop(1);
         TestFolders.delete(hosts.directory(1).resolve("replicas"));
         hosts.start(1);
-        assertThat(failure(partition).orElseThrow()).contains("Raft state is gone");
+        assertThat(failure(partition).orElseThrow()).contains("Raft state is missing");
         hosts.recover(1, partition);
         assertThat(Batches.readAll(hosts.leader(partition))).isEqualTo(all);
         restart();

@@ -60,7 +60,7 @@ class ScrubTest {
 
             await().atMost(LONG).until(() -> replica.status().failure().isPresent());
             assertThat(replica.status().failure().orElseThrow())
-                    .contains("found damaged while it was scrubbed", segment.toString(), "CRC");
+                    .contains("found to be damaged during a scrub", segment.toString(), "CRC");
             assertThat(replica.status().scrub().finding()).isPresent();
             long seen = other.status().scrub().scrubbedAtMs();
             await().atMost(LONG).until(() -> other.status().scrub().scrubbedAtMs() > seen);

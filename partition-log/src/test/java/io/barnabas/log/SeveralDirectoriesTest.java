@@ -147,7 +147,7 @@ class SeveralDirectoriesTest {
                     .toFile());
             ReplicaHost host = hosts.start(2);
             hosts.configure(deleted, LogConfig.DEFAULT);
-            assertThat(failure(host, deleted)).contains("gone").doesNotContain("barnabas");
+            assertThat(failure(host, deleted)).contains("missing").doesNotContain("barnabas");
             host.remove(deleted).join();
             assertThat(host.replica(deleted)).isEmpty();
         }

@@ -83,8 +83,8 @@ class UnwrittenReplicaTest {
                 assertThat(replicaOf(hosts, partition).resolve("partition.properties"))
                         .hasContent("topic=t\npartition=0\n");
             }
-            assertThat(failure(hosts, written).orElseThrow()).contains("its files are gone");
-            assertThat(failure(hosts, older).orElseThrow()).contains("its files are gone");
+            assertThat(failure(hosts, written).orElseThrow()).contains("its files are missing");
+            assertThat(failure(hosts, older).orElseThrow()).contains("its files are missing");
         }
     }
 

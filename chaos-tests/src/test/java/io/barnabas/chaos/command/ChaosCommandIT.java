@@ -127,7 +127,7 @@ class ChaosCommandIT {
                 barnabas("chaos", "run", "--duration", "20s", "--dir", "run", "--node-config", "num.partitions=many");
 
         assertThat(run.exit()).isEqualTo(1);
-        assertThat(run.lines()).last().asString().contains("num.partitions=many is refused");
+        assertThat(run.lines()).last().asString().contains("num.partitions=many is not valid");
     }
 
     /**

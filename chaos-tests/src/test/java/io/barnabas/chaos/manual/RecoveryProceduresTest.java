@@ -269,7 +269,7 @@ class RecoveryProceduresTest {
         }
         assertThat(operator.refused("barnabas partition recover orders:0 --node 3")
                         .text())
-                .contains("node 2 holds more");
+                .contains("node 2 has more records");
         assertThat(operator.json("barnabas partition repair orders --node 2", 1)
                         .at("/0/error")
                         .asText())

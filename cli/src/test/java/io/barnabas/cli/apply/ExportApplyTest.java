@@ -180,10 +180,10 @@ class ExportApplyTest {
                         List.of(
                                 "<stdin>:4: .*cannot be reduced",
                                 "<stdin>:5: .*needs that many nodes.*",
-                                "<stdin>:7: .*compression.type=zip is refused.*",
+                                "<stdin>:7: .*compression.type=zip is not valid.*",
                                 "<stdin>:8: .*did you mean retention.ms\\?",
                                 "<stdin>:10: topic new: .*replication factor.*",
-                                "<stdin>:13: .*min.insync.replicas=none is refused.*",
+                                "<stdin>:13: .*min.insync.replicas=none is not valid.*",
                                 "<stdin>:16: .*storage.url.*",
                                 "<stdin>:18: .*did you mean share.delivery.count.limit\\?",
                                 "<stdin>:20: .*no quota.*",

@@ -33,8 +33,8 @@ class TypedValueTest {
 
     @ParameterizedTest
     @CsvSource({
-        "retention.ms, soon, no length of time such as 30s",
-        "segment.bytes, much, no amount such as 1000000",
+        "retention.ms, soon, not a valid duration such as 30s",
+        "segment.bytes, much, not a valid amount; expected a value such as 1000000",
         "segment.bytes, 0.3, no whole number"
     })
     void theMessageNamesSpellingsThatWork(String key, String typed, String message) {

@@ -99,7 +99,7 @@ class StandbyTest {
                     .allSatisfy((origin, text) -> assertThat(text).as(origin).doesNotContain("-Secret"));
             assertThat(List.of(texts.get("bundle"), texts.get("/api/v1/links")))
                     .allMatch(text -> text.contains(SOURCE.secureAddress()));
-            assertThat(texts.get("log")).contains("link create secret", "link update secret, refused");
+            assertThat(texts.get("log")).contains("link create secret", "link update secret, rejected");
         } finally {
             STANDBY.run("link delete secret");
         }

@@ -102,8 +102,8 @@ class LogCommandsTest {
                         "1 partitions, 1 segments, 3 batches, " + Files.size(segment)
                                 + " bytes, index entries of 0 partitions: 1 damaged places",
                         "not checked: the journal and the recovery points, because " + data.resolve("replicas")
-                                + " is missing. The newest records may be in the journal only, and a lost end of a log may"
-                                + " go unnoticed");
+                                + " is missing. The newest records may exist only in the journal, and records missing"
+                                + " from the end of a log may not be detected");
     }
 
     @Test
@@ -187,7 +187,7 @@ class LogCommandsTest {
 
         Run none = Run.of("log", command, empty.toString());
         assertThat(none.exit()).isEqualTo(1);
-        assertThat(none.err()).contains("holds no segments").hasLineCount(1);
+        assertThat(none.err()).contains("contains no segments").hasLineCount(1);
         Run missing = Run.of("log", command, data.resolve("nowhere").toString());
         assertThat(missing.exit()).isEqualTo(1);
         assertThat(missing.err()).contains("there is no file").hasLineCount(1);

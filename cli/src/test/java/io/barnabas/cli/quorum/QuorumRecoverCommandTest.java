@@ -157,7 +157,8 @@ class QuorumRecoverCommandTest {
         try (ServerSocket _ = new ServerSocket(port, 50, InetAddress.getByName(LocalCluster.HOST))) {
             Run refused = recover("--yes");
             assertThat(refused.exit()).as("%s", refused).isOne();
-            assertThat(refused.err()).contains("may still be running", "does not answer the hello", "add --lost 3");
+            assertThat(refused.err())
+                    .contains("may still be running", "does not respond to the handshake", "add --lost 3");
         }
         try (ServerSocket proxy = new ServerSocket(port, 50, InetAddress.getByName(LocalCluster.HOST))) {
             Thread.ofVirtual().start(() -> closeConnections(proxy));

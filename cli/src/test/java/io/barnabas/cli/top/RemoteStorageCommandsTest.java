@@ -129,7 +129,7 @@ class RemoteStorageCommandsTest {
                 .untilAsserted(
                         () -> assertThat(err.toString()).contains("orders:0 waits for the remote storage", UNMOUNTED));
 
-        assertThat(run("status").out()).contains("Consumers of old records wait for orders:0", UNMOUNTED);
+        assertThat(run("status").out()).contains("Reads of old records are delayed for orders:0", UNMOUNTED);
         assertThat(get("/api/v1/records?topic=orders&partition=0&from=oldest")).contains(UNMOUNTED);
         move("away", "store");
         assertThat(search.get().strip()).isEqualTo("7");
@@ -148,8 +148,8 @@ class RemoteStorageCommandsTest {
                 inBackground("consume orders --group audit --protocol consumer --max 1 --format %o", consumeErr);
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(run("status").out())
-                        .containsOnlyOnce("The remote storage fails for orders:0 and 1 more partition")
-                        .contains(UNMOUNTED, "2 manifests not read yet", "The metadata backup fails"));
+                        .containsOnlyOnce("Remote storage is failing for orders:0 and 1 more partition")
+                        .contains(UNMOUNTED, "2 manifests not read yet", "The metadata backup is failing"));
 
         assertThat(run("status").exit()).isOne();
         assertThat(describe()).allSatisfy(row -> {

@@ -68,13 +68,13 @@ public final class ConnectionLimit {
             }
         }
         String reason = noFile
-                ? "the limit of open files (" + files.limit() + ") leaves no room for more connections"
+                ? "the open file limit (" + files.limit() + ") allows no more connections"
                 : name + "=" + most + " are open";
         if (!leaving.isEmpty()) {
             REFUSALS.refused(
-                    "unused connections closed for new ones",
+                    "unused connections closed to make room for new connections",
                     leaving.getFirst().remoteAddress(),
-                    "closing " + leaving.size() + " unused connections, such as that from "
+                    "closing " + leaving.size() + " unused connections, for example from "
                             + leaving.getFirst().remoteAddress() + ": " + reason);
             leaving.forEach(Channel::close);
         }

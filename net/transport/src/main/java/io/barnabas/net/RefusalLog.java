@@ -22,7 +22,7 @@ public final class RefusalLog {
     /** The number of hosts and kinds that are counted separately; more are counted together. */
     static final int MOST_SOURCES = 256;
 
-    private static final Source OTHERS = new Source("refusals of many kinds", "other hosts");
+    private static final Source OTHERS = new Source("rejections of various kinds", "other hosts");
     private static final String ANY_HOST = "all hosts";
 
     private final Logger logger;
@@ -120,9 +120,8 @@ public final class RefusalLog {
             }
             earliest.remove();
             if (next.getValue().more > 0) {
-                lines.add("... and " + next.getValue().more + " more like it from "
-                        + next.getKey().host() + " in the last minute: "
-                        + next.getValue().summary);
+                lines.add("... and " + next.getValue().more + " similar messages from "
+                        + next.getKey().host() + " in the last minute: " + next.getValue().summary);
                 busy.add(next.getKey());
             }
         }

@@ -21,7 +21,7 @@ class RefusalLogTest {
         }
         assertThat(log.report(RefusalLog.MINUTE_MS - 1)).isEmpty();
         assertThat(log.report(RefusalLog.MINUTE_MS))
-                .containsExactly("... and 499 more like it from 10.0.0.7 in the last minute: unreadable requests");
+                .containsExactly("... and 499 similar messages from 10.0.0.7 in the last minute: unreadable requests");
     }
 
     @Test
@@ -55,7 +55,7 @@ class RefusalLogTest {
         assertThat(log.isNews(KIND, "no rule for bert", HOST, 0)).isFalse();
         assertThat(log.isNews(KIND, "no rule for cleo", HOST, 0)).isFalse();
         assertThat(log.report(RefusalLog.MINUTE_MS))
-                .containsExactly("... and 2 more like it from 10.0.0.7 in the last minute: no rule for cleo");
+                .containsExactly("... and 2 similar messages from 10.0.0.7 in the last minute: no rule for cleo");
     }
 
     @Test

@@ -78,7 +78,7 @@ public final class CleanerThread implements AutoCloseable {
             try {
                 worked = cleanDue();
             } catch (RuntimeException e) {
-                LOG.warn("looking for logs to clean failed and is tried again", e);
+                LOG.warn("looking for logs to clean failed and will be retried", e);
             }
             if (!worked) {
                 backOff();
@@ -143,7 +143,7 @@ public final class CleanerThread implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             failed(log, nowMs);
             log.cleaningFailed(e);
-            LOG.warn("{}: cleaning failed, the log stays as it was and is tried again later", log.name(), e);
+            LOG.warn("{}: cleaning failed; the log is unchanged and cleaning will be retried later", log.name(), e);
         }
     }
 
@@ -151,8 +151,8 @@ public final class CleanerThread implements AutoCloseable {
         long end = clockMs.getAsLong();
         status = status.plus(report, end, end - startMs);
         LOG.info(
-                "{}: cleaned offsets {} to {} in {} passes and {} ms: {} of {} records and {} of {} bytes stay, in {}"
-                        + " of {} segments",
+                "{}: cleaned offsets {} to {} in {} passes and {} ms: kept {} of {} records and {} of {}"
+                        + " bytes, in {} of {} segments",
                 log.name(),
                 plan.fromOffset(),
                 report.cleanedTo(),
@@ -178,7 +178,7 @@ public final class CleanerThread implements AutoCloseable {
     private void rest(long nanos) {
         try {
             if (stopped.await(nanos, TimeUnit.NANOSECONDS)) {
-                LOG.debug("the log cleaner stops");
+                LOG.debug("the log cleaner is stopping");
             }
         } catch (InterruptedException e) {
             stopped.countDown();

@@ -184,7 +184,7 @@ public final class LogCleaner {
     private void unreadable(CleanableLog log, BatchHeader header, UnreadableRecordsException e) {
         if (told.add(log.name())) {
             LOG.warn(
-                    "{}: compaction leaves the batch at offset {} as it is, and others like it: {}",
+                    "{}: compaction skips the batch at offset {} and similar batches: {}",
                     log.name(),
                     header.baseOffset(),
                     e.getMessage());

@@ -108,7 +108,7 @@ public final class LogDirectories implements Closeable {
         directories.values().stream()
                 .filter(directory -> !directory.isOnline())
                 .forEach(directory -> LOG.error(
-                        "log directory {} is offline, and so are its replicas: {}",
+                        "log directory {} and its replicas are offline: {}",
                         directory,
                         directory.offline().orElseThrow()));
         if (online().isEmpty()) {
@@ -235,7 +235,7 @@ public final class LogDirectories implements Closeable {
                         directory.partitions().equals(root.toAbsolutePath().getParent()))
                 .flatMap(directory -> directory.index().stream())
                 .findFirst()
-                .orElseThrow(() -> new IOException(root + " is in no log directory of this node"))
+                .orElseThrow(() -> new IOException(root + " is not in a log directory of this node"))
                 .partition(partitionId);
     }
 
@@ -315,14 +315,13 @@ public final class LogDirectories implements Closeable {
                             files, directory, partitionId, nameOf(partitionId).orElseThrow()));
         }
         if (!Files.isDirectory(root)) {
-            throw new IOException("its files are gone from " + directory);
+            throw new IOException("its files are missing from " + directory);
         }
         return new Home(root, files);
     }
 
     private LogDirectory onlineHome(UUID partitionId) throws IOException {
-        LogDirectory home =
-                of(partitionId).orElseThrow(() -> new IOException("its log directory is not among log.dirs"));
+        LogDirectory home = of(partitionId).orElseThrow(() -> new IOException("its log directory is not in log.dirs"));
         if (!home.isOnline()) {
             throw new IOException(reason(home));
         }
@@ -475,7 +474,7 @@ public final class LogDirectories implements Closeable {
     /** Takes a log directory offline, with all its replicas. */
     public void takeOffline(LogDirectory directory, String reason) {
         if (directory.takeOffline(reason)) {
-            LOG.error("log directory {} failed and is offline, and so are its replicas: {}", directory, reason);
+            LOG.error("log directory {} failed; the directory and its replicas are offline: {}", directory, reason);
             offlineListeners.forEach(each -> each.accept(directory));
             listener.failed(directory.path(), reason, online().size());
         }

@@ -140,7 +140,10 @@ public final class LogDirectory {
             if (!reserve.release()) {
                 throw e;
             }
-            LOG.warn("log directory {} frees its reserved space (.reserve) to open: {}", path, e.getMessage());
+            LOG.warn(
+                    "log directory {} releases its reserved space (.reserve) so that it can be opened: {}",
+                    path,
+                    e.getMessage());
             close();
             openDatabases(memory);
         }
@@ -153,7 +156,8 @@ public final class LogDirectory {
             states = new ReplicaStates(kept);
         } catch (ReplicaStates.DamagedException e) {
             Path aside = path.resolve(DAMAGED_STATES);
-            LOG.error("{}. The replicas in {} stop until they are repaired; the files are in {}", e, path, aside);
+            LOG.error(
+                    "{}. The replicas in {} are stopped until they are repaired; the files are in {}", e, path, aside);
             Utils.delete(aside.toFile());
             Files.move(kept, aside);
             sync(path);
@@ -207,7 +211,7 @@ public final class LogDirectory {
 
     private void probeNow() throws IOException {
         if (!Files.isDirectory(partitions())) {
-            throw new IOException(partitions() + " is not there");
+            throw new IOException(partitions() + " does not exist");
         }
         if (probe == null || !probe.isOpen()) {
             probe = files.open(path.resolve(PROBE));
@@ -231,7 +235,7 @@ public final class LogDirectory {
             probe.write(bytes);
             return true;
         } catch (IOException e) {
-            LOG.warn("a file to try the disk with cannot be written: {}", e.getMessage());
+            LOG.warn("cannot write a test file to the disk: {}", e.getMessage());
             return false;
         }
     }

@@ -23,7 +23,7 @@ public record PartitionProperties(String topic, int partition) {
         try {
             return decode(Files.readAllBytes(file));
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " does not name a partition", e);
+            throw new IOException(file + " does not identify a partition", e);
         }
     }
 

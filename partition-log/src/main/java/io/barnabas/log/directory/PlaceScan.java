@@ -282,14 +282,14 @@ final class PlaceScan {
                 String id = recorded.orElseThrow().directory();
                 yield Optional.ofNullable(directories.get(id))
                         .map(away -> offline(away))
-                        .orElse("its log directory, of directory.id " + id + ", is not among log.dirs");
+                        .orElse("its log directory, with directory.id " + id + ", is not in log.dirs");
             }
             case FILES_GONE -> {
                 String where = recorded.map(Place::directory)
                         .map(directories::get)
                         .map(LogDirectory::toString)
                         .orElse("the log directories");
-                yield "its files are gone from " + where;
+                yield "its files are missing from " + where;
             }
             case AMBIGUOUS ->
                 "its files are in several log directories, "

@@ -170,7 +170,7 @@ final class ReplicaCopy {
             long position = 0;
             while (position < size) {
                 if (cancelled) {
-                    throw new IOException("the move was given up");
+                    throw new IOException("the move was abandoned");
                 }
                 long chunk = Math.min(CHUNK_BYTES, size - position);
                 space.get().takeBefore(SpaceStage.FULL, chunk);

@@ -91,8 +91,8 @@ public final class ReplicaMoves implements AutoCloseable {
                 new ReplicaCopy(source.replica(partitionId), to, files, throttle, target::space),
                 new CompletableFuture<>());
         if (moves.putIfAbsent(partitionId, move) != null) {
-            return CompletableFuture.failedFuture(
-                    new IOException("replica " + partitionId + " is being moved to another directory; wait for that"));
+            return CompletableFuture.failedFuture(new IOException("replica " + partitionId
+                    + " is already being moved to another directory; wait for that move to finish"));
         }
         try {
             thread.execute(() -> run(partitionId, source, move));
@@ -105,7 +105,7 @@ public final class ReplicaMoves implements AutoCloseable {
 
     private void run(UUID partitionId, LogDirectory source, Move move) {
         try {
-            LOG.info("replica {} moves from {} to {}", partitionId, source, move.target());
+            LOG.info("moving replica {} from {} to {}", partitionId, source, move.target());
             move(partitionId, source, move);
             LOG.info("replica {} moved to {}", partitionId, move.target());
             moves.remove(partitionId);
@@ -198,7 +198,7 @@ public final class ReplicaMoves implements AutoCloseable {
         moves.values().forEach(move -> move.copy().cancel());
         try {
             if (!thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("a move did not stop; the next start puts its files in order");
+                LOG.warn("a move did not stop in time; its files are cleaned up at the next start");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -135,7 +135,7 @@ final class ReplicaStates implements Closeable {
         Optional<Path> log = WriteAheadLog.newestIn(directory);
         if (log.isEmpty() && Files.exists(directory.resolve("CURRENT"))) {
             // RocksDB would go on with the states that it had before.
-            throw new DamagedException(directory, "its write-ahead log is gone", null);
+            throw new DamagedException(directory, "its write-ahead log is missing", null);
         }
         try {
             return opener.open(options, directory.toString());

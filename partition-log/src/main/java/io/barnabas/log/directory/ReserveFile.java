@@ -54,7 +54,7 @@ final class ReserveFile {
         try {
             resize(next);
         } catch (IOException e) {
-            LOG.debug("{} cannot be resized, which is tried again", file, e);
+            LOG.debug("cannot resize {}; retrying later", file, e);
         }
     }
 

@@ -103,10 +103,10 @@ public final class Volumes {
 
     private static void log(LogDirectory directory, SpaceStage stage, VolumeSize size) {
         String state = switch (stage) {
-            case AMPLE -> "has enough room again";
-            case LOW -> "is nearly full, and takes records";
-            case FULL -> "is full: producers are refused until there is room. 'barnabas status' says what to do";
-            case EXHAUSTED -> "is full, and half of its reserve is used: followers wait for room too";
+            case AMPLE -> "has enough free space again";
+            case LOW -> "is nearly full, but still accepts writes";
+            case FULL -> "is full: writes are rejected until space is freed. Run 'barnabas status' for advice";
+            case EXHAUSTED -> "is full, and half of its reserve is used: replication to its followers is paused too";
         };
         (stage == SpaceStage.AMPLE ? LOG.atInfo() : LOG.atWarn())
                 .log(

@@ -48,7 +48,7 @@ public record KeyFilter(StoredKeyFilter stored) {
             isValid &= stored.getShardBytes(i) > 0 && stored.getShardBytes(i) <= MAX_SHARD_BYTES;
         }
         if (!isValid) {
-            throw new DamagedFilterException("its header is not one of format " + VERSION);
+            throw new DamagedFilterException("its header is not in format " + VERSION);
         }
         return new KeyFilter(stored);
     }

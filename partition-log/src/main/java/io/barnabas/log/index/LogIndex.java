@@ -59,7 +59,7 @@ public final class LogIndex implements Closeable {
             if (!DatabaseFiles.areDamaged(directory, e)) {
                 throw new IOException("index " + directory + " cannot be opened: " + e.getMessage(), e);
             }
-            LOG.warn("index {} is damaged and begins anew: {}", directory, e.getMessage());
+            LOG.warn("index {} is damaged and will be rebuilt: {}", directory, e.getMessage());
         }
         IndexStore.wipe(directory);
         try {
@@ -105,7 +105,9 @@ public final class LogIndex implements Closeable {
         if (status == null || status.getSubCode() != Status.SubCode.NoSpace) {
             damaged(e);
         } else {
-            LOG.warn("index {} cannot be written, its disk is full; lookups will scan more of the segments", directory);
+            LOG.warn(
+                    "index {} cannot be written because its disk is full; lookups will scan more of the segments",
+                    directory);
         }
     }
 
@@ -119,7 +121,8 @@ public final class LogIndex implements Closeable {
             return;
         }
         LOG.warn(
-                "index {} is damaged; it is wiped and filled again from the segments, lookups scan them meanwhile: {}",
+                "index {} is damaged; it is deleted and rebuilt from the segments, and lookups scan the"
+                        + " segments until then: {}",
                 directory,
                 e.getMessage());
         Thread.ofPlatform().name("log-index-wipe").daemon().start(this::beginAnew);
@@ -131,7 +134,7 @@ public final class LogIndex implements Closeable {
                 writer.runInOrder(this::replaceStore);
                 break;
             } catch (IOException e) {
-                LOG.error("index {} cannot be made anew, lookups scan segments: {}", directory, e.getMessage());
+                LOG.error("index {} cannot be recreated, so lookups scan the segments: {}", directory, e.getMessage());
                 LockSupport.parkNanos(this, WIPE_INTERVAL_NANOS);
             }
         }

@@ -51,8 +51,8 @@ record BatchContent(long maxTimestamp, Optional<String> fault) {
             visitor.visit(records);
         }
         if (!header.hasLogAppendTime() && max != header.maxTimestamp()) {
-            String fault = "the largest timestamp of the records is " + max + ", the batch says "
-                    + header.maxTimestamp() + ": seeks by time may pass them over";
+            String fault = "the largest timestamp of the records is " + max + ", but the batch header has "
+                    + header.maxTimestamp() + ": seeks by time may skip these records";
             return header.tellsMaxTimestamp()
                     ? new BatchContent(header.maxTimestamp(), Optional.of(fault))
                     : new BatchContent(max, Optional.empty());

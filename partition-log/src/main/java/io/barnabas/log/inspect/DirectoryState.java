@@ -36,7 +36,7 @@ final class DirectoryState implements Closeable {
         if (directory.isEmpty()) {
             state.unread = Optional.of("these files are not in a node's log directory");
         } else if (ReplicaPaths.isInUse(directory.get())) {
-            state.unread = Optional.of("a node runs and has them open");
+            state.unread = Optional.of("a running node has them open");
         } else {
             state.readStates(directory.get());
         }
@@ -48,8 +48,8 @@ final class DirectoryState implements Closeable {
         if (!Files.isDirectory(states)) {
             unread = Optional.of(states + " is missing");
             if (Files.isDirectory(StoredReplicas.journalIn(directory))) {
-                damage.add(
-                        Finding.damage(states, "the directory is missing; no replica here runs until it is repaired"));
+                damage.add(Finding.damage(
+                        states, "the directory is missing; no replica here can start until it is repaired"));
             }
             return;
         }
@@ -71,13 +71,11 @@ final class DirectoryState implements Closeable {
         try {
             scan = JournalScan.read(ReadOnlyFiles.INSTANCE, journal, JournalMark.decode(mark));
             scan.damage()
-                    .ifPresent(
-                            reason -> damage.add(
-                                    Finding.damage(
-                                            journal,
-                                            "the journal is damaged: " + reason
-                                                    + ". Any replica of this log directory may lack"
-                                                    + " acknowledged records; the next start stops all of them until they are repaired")));
+                    .ifPresent(reason -> damage.add(Finding.damage(
+                            journal,
+                            "the journal is damaged: " + reason + ". Any replica in this log directory may be missing"
+                                    + " acknowledged records; the next start stops all of them"
+                                    + " until they are repaired")));
         } catch (IOException e) {
             damage.add(Finding.damage(journal, DiskFault.reasonOf(e)));
         }

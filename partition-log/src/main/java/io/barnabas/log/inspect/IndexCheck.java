@@ -84,7 +84,7 @@ final class IndexCheck implements Closeable {
     private void hold(IndexEntry entry, long position, String kind) {
         IndexEntry right = new IndexEntry(entry.offset(), segmentBase, position, maxTimestamp, maxTimestampOffset);
         if (!entry.equals(right)) {
-            wrong(entry.offset(), "the " + kind + " entry is " + told(entry) + ", the segment says " + told(right));
+            wrong(entry.offset(), "the " + kind + " entry is " + told(entry) + ", but the segment has " + told(right));
         }
     }
 
@@ -115,7 +115,7 @@ final class IndexCheck implements Closeable {
         if (entry.segmentBase() < firstBase) {
             trimmed++;
         } else if (!broken) {
-            wrong(entry.offset(), "the " + kind + " entry says " + told(entry) + ", no batch begins there");
+            wrong(entry.offset(), "the " + kind + " entry points to " + told(entry) + ", but no batch starts there");
         }
     }
 
@@ -141,14 +141,15 @@ final class IndexCheck implements Closeable {
                     index,
                     -1,
                     segmentBase,
-                    "the index takes segment " + segmentBase + " for one of " + mark.size() + " bytes up to offset "
-                            + mark.nextOffset() + ", it has " + right.size() + " up to " + right.nextOffset()));
+                    "the index records segment " + segmentBase + " with " + mark.size() + " bytes up to offset "
+                            + mark.nextOffset() + ", but the segment has " + right.size() + " bytes up to offset "
+                            + right.nextOffset()));
         } else if (!mark.equals(right)) {
             wrong(
                     segmentBase,
-                    "the index says that the largest timestamp of segment " + segmentBase + " is "
-                            + mark.maxTimestamp() + " at offset " + mark.maxTimestampOffset() + ", it is "
-                            + right.maxTimestamp() + " at " + right.maxTimestampOffset());
+                    "the index records the largest timestamp of segment " + segmentBase + " as " + mark.maxTimestamp()
+                            + " at offset " + mark.maxTimestampOffset() + ", but it is " + right.maxTimestamp()
+                            + " at offset " + right.maxTimestampOffset());
         }
     }
 

@@ -80,9 +80,9 @@ public final class Inspection {
                     : state.unread();
             return new Outcome(
                     summaries,
-                    unread.map(
-                            reason -> "the journal and the recovery points, because " + reason
-                                    + ". The newest records may be in the journal only, and a lost end of a log may go unnoticed"));
+                    unread.map(reason -> "the journal and the recovery points, because " + reason
+                            + ". The newest records may exist only in the journal, and records missing"
+                            + " from the end of a log may not be detected"));
         }
     }
 

@@ -26,12 +26,12 @@ final class JournalCheck {
         if (!state.point().getLoss().isEmpty()) {
             findings.accept(Finding.damage(
                     root,
-                    "the replica may lack acknowledged records, and does not run until it is repaired: "
+                    "the replica may be missing acknowledged records, and does not start until it is" + " repaired: "
                             + state.point().getLoss()));
         }
         if (!Files.isDirectory(root) && !state.mayLackDirectory()) {
             findings.accept(Finding.damage(
-                    root, "the directory is missing, though replicas/ has the state of a replica that had one"));
+                    root, "the directory is missing, although the state in replicas/ shows that it existed"));
         }
         long end = segmentsEnd;
         long batches = 0;

@@ -125,7 +125,8 @@ public final class LogDump {
                 "last_offset",
                 writes.getLast().to() - 1);
         if (replica.only().isPresent()) {
-            fields.put("left_out", "give the partition's directory to see the batches that only the journal has");
+            fields.put(
+                    "left_out", "specify the partition's directory to see the batches that exist only in the journal");
             items.accept("journal", fields);
             return;
         }
@@ -362,7 +363,7 @@ public final class LogDump {
             headers.put(key, excerpt(record::headerValue));
         }
         if (count > MOST_HEADERS) {
-            headers.put("...", count + " in all");
+            headers.put("...", count + " in total");
         }
         return headers;
     }
@@ -383,7 +384,7 @@ public final class LogDump {
             return;
         }
         if (replica.isInUse()) {
-            items.accept("index", ordered("left_out", "a node runs and has the index open"));
+            items.accept("index", ordered("left_out", "a running node has the index open"));
             return;
         }
         UUID group = replica.partitionId().get();

@@ -156,12 +156,15 @@ public final class LogVerifier {
             if (FilterFile.isFilter(file)) {
                 checkFilter(file);
             } else if (!KNOWN.matcher(name).matches()) {
-                findings.accept(Finding.note(file, "no file of a log; it is left alone"));
+                findings.accept(Finding.note(file, "not a log file; it is ignored"));
             } else if (name.endsWith(".tmp")) {
                 findings.accept(Finding.note(file, "a leftover of an interrupted write; it is not used"));
             } else if (name.endsWith(".cleaned") || name.endsWith(".swap")) {
                 findings.accept(Finding.note(
-                        file, inUse ? "compaction is at work" : "compaction was interrupted, the next start goes on"));
+                        file,
+                        inUse
+                                ? "compaction is in progress"
+                                : "compaction was interrupted; it continues at the next start"));
             }
         }
         if (!inUse && replica.only().isEmpty()) {
@@ -185,7 +188,7 @@ public final class LogVerifier {
                 findings.accept(Finding.note(
                         file,
                         DiskFault.reasonOf(e)
-                                + "; no record is affected, and the node builds it again when it finds the fault"));
+                                + "; no record is affected, and the node rebuilds the file when it detects the fault"));
             }
         }
     }
@@ -198,7 +201,8 @@ public final class LogVerifier {
         }
         Path directory = replica.index().get();
         if (inUse) {
-            findings.accept(Finding.note(directory, "a node runs and has the index open: its entries are left out"));
+            findings.accept(
+                    Finding.note(directory, "a running node has the index open, so its entries are not checked"));
             return false;
         }
         try {
@@ -227,7 +231,7 @@ public final class LogVerifier {
                     -1,
                     start,
                     "the segments from offset " + start + " to " + (first.baseOffset() - 1)
-                            + " are missing: the log was trimmed to offset " + start + " only"));
+                            + " are missing: the log was trimmed only to offset " + start));
         }
     }
 
@@ -249,7 +253,7 @@ public final class LogVerifier {
                 progress.accept(bytes + walk.position());
             }
             if (following != null && reading.next < following.baseOffset() && isRestorable(reading)) {
-                restore(reading, walk.position(), "the segment ends before the next one begins");
+                restore(reading, walk.position(), "the segment ends before the next segment starts");
             }
             bytes += walk.position();
             checkSize(reading, walk.size());
@@ -292,7 +296,8 @@ public final class LogVerifier {
                 reading.segment.file(),
                 position,
                 reading.next,
-                fault + "; a crash may leave that, and the next start restores the log from here on from the journal"));
+                fault + "; this can happen after a crash, and the next start restores the rest of the log from"
+                        + " the journal"));
     }
 
     /** The offset below which the segments are known to have been synced. */
@@ -316,7 +321,8 @@ public final class LogVerifier {
                 reading.next,
                 unreadable.fault()
                         + (torn
-                                ? "; a crash may leave that, and the next start cuts it, unless it is known to have been durable"
+                                ? "; this can happen after a crash, and the next start truncates the log"
+                                        + " here, unless the data is known to have been durable"
                                 : ", " + unreadable.bytes() + " bytes are lost")));
     }
 
@@ -340,7 +346,8 @@ public final class LogVerifier {
                     header.baseOffset(),
                     SegmentWalk.wrongCrc(header)
                             + (torn
-                                    ? "; a crash may leave that, and the next start cuts it, unless it is known to have been durable"
+                                    ? "; this can happen after a crash, and the next start truncates the"
+                                            + " log here, unless the data is known to have been durable"
                                     : "")));
         }
         checkOrder(reading, batch);
@@ -365,14 +372,14 @@ public final class LogVerifier {
             damage(
                     reading,
                     batch,
-                    "the file begins with offset " + header.baseOffset() + ", its name says "
+                    "the file starts at offset " + header.baseOffset() + ", but its name has offset "
                             + reading.segment.baseOffset());
         } else if (header.baseOffset() < reading.next) {
             damage(
                     reading,
                     batch,
-                    "a batch of offset " + header.baseOffset() + " stands where offset " + reading.next
-                            + " or a higher one must follow");
+                    "found a batch at offset " + header.baseOffset() + " where offset " + reading.next
+                            + " or higher was expected");
         }
         if (!reading.misnamed && header.partitionLeaderEpoch() < epoch) {
             damage(
@@ -398,7 +405,7 @@ public final class LogVerifier {
                             reading.segment.file(),
                             Math.min(size, facts.sizeInBytes()),
                             reading.next,
-                            "the file has " + size + " bytes, it had " + facts.sizeInBytes()
+                            "the file has " + size + " bytes, but had " + facts.sizeInBytes()
                                     + " when the log was closed"));
                 });
     }
@@ -410,7 +417,7 @@ public final class LogVerifier {
         }
         String fault = reading.next < following.baseOffset()
                 ? "offsets " + reading.next + " to " + (following.baseOffset() - 1) + " are missing before this segment"
-                : "the segment before reaches to offset " + (reading.next - 1) + ", into this one";
+                : "the previous segment extends to offset " + (reading.next - 1) + " and overlaps this segment";
         findings.accept(new Finding(Finding.Severity.DAMAGE, following.file(), 0, reading.next, fault));
     }
 

@@ -53,14 +53,15 @@ public record ReplicaPaths(
         Path path = given.toAbsolutePath().normalize();
         if (Files.isRegularFile(path)) {
             if (!SEGMENT.matcher(path.getFileName().toString()).matches()) {
-                throw new IOException(given + " is no segment file: its name must be 20 digits and .log");
+                throw new IOException(given + " is not a segment file; expected a name of 20 digits followed by .log");
             }
             // Only a root has no parent, and this is a file.
             return List.of(ofSegments(Objects.requireNonNull(path.getParent()), Optional.of(path)));
         }
         if (!Files.exists(path) && isReplicaDirectory(path)) {
-            throw new IOException("there is no directory " + given + ". A replica has none before its first write, and"
-                    + " after a power cut its records may be in the journal only: give the log directory instead");
+            throw new IOException("the directory " + given
+                    + " does not exist. A replica has no directory before its first write, and after a power"
+                    + " failure its records may exist only in the journal: specify the log directory instead");
         }
         if (!Files.exists(path)) {
             throw new NoSuchFileException(given.toString());
@@ -78,8 +79,9 @@ public record ReplicaPaths(
         boolean holdsSegments = ReadOnlyFiles.INSTANCE.list(path).stream()
                 .anyMatch(file -> SEGMENT.matcher(file.getFileName().toString()).matches());
         if (!holdsSegments && !path.endsWith("log")) {
-            throw new IOException(given + " holds no segments: give a segment file, a directory of segments, a"
-                    + " partition's directory or one of log.dirs");
+            throw new IOException(
+                    given + " contains no segments: specify a segment file, a directory of segments, a partition's"
+                            + " directory or a directory in log.dirs");
         }
         return List.of(ofSegments(path, Optional.empty()));
     }

@@ -44,9 +44,8 @@ final class SnapshotCheck {
             if (entry.lastOffset() >= offset) {
                 findings.accept(Finding.damage(
                         file,
-                        "it speaks of the batches below offset " + offset + " but knows producer "
-                                + entry.producerId() + " up to offset "
-                                + entry.lastOffset()));
+                        "it covers the batches below offset " + offset + ", but has state for producer "
+                                + entry.producerId() + " up to offset " + entry.lastOffset()));
             }
         }
     }
@@ -60,8 +59,8 @@ final class SnapshotCheck {
     Optional<String> faultOf(BatchHeader header) {
         ProducerEntry producer = producedAt.get(header.baseOffset());
         return producer != null && header.recordCount() > 0 && header.producerId() != producer.producerId()
-                ? Optional.of("the batch is of producer " + header.producerId() + ", the snapshot says "
-                        + producer.producerId())
+                ? Optional.of("the batch belongs to producer " + header.producerId()
+                        + ", but the snapshot has producer " + producer.producerId())
                 : Optional.empty();
     }
 }

@@ -207,8 +207,8 @@ public final class DiskWriter {
 
     private void suspend(IOException cause) {
         LOG.error(
-                "the journal in {} cannot be written: {}. Each log syncs its own segments, which is slower; the journal is "
-                        + "tried again later",
+                "the journal in {} cannot be written: {}. Each log now syncs its own segments, which is"
+                        + " slower; the journal will be retried later",
                 disk.journal(),
                 DiskFault.reasonOf(cause));
         suspended = true;

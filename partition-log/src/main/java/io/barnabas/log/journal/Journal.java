@@ -123,7 +123,7 @@ final class Journal {
                                 due = null;
                             } else {
                                 LOG.warn(
-                                        "a checkpoint of {} failed and is repeated later: {}",
+                                        "a checkpoint of {} failed and will be retried: {}",
                                         disk.journal(),
                                         error.getMessage());
                             }

@@ -93,7 +93,7 @@ final class DiskWriters implements AutoCloseable {
     /** Returns the writer of the log directory in which a replica is. */
     DiskWriter of(UUID partition) throws IOException {
         LogDirectory directory =
-                directories.of(partition).orElseThrow(() -> new IOException("its log directory is not among log.dirs"));
+                directories.of(partition).orElseThrow(() -> new IOException("its log directory is not in log.dirs"));
         return writers.computeIfAbsent(directory, this::newWriter);
     }
 
@@ -124,7 +124,7 @@ final class DiskWriters implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("the last checkpoint did not succeed, so the next start replays the journal: {}", e.toString());
+            LOG.warn("the last checkpoint failed, so the next start replays the journal: {}", e.toString());
         }
         left.values().forEach(JournalRecovery::close);
     }

@@ -81,7 +81,7 @@ final class ElectionTimer {
         ReplicaState state = driver.state();
         if (disk.standsStill(
                 state.log().syncedOffset(), state.highWatermark(), driver.log().queueTurns(), nowNs)) {
-            LOG.warn("{}: its disk hangs, so it gives up the leadership", replica);
+            LOG.warn("{}: resigning as leader because its disk does not respond", replica);
             driver.resignAtOnce();
         }
     }

@@ -82,7 +82,7 @@ record FullDiskNotice(boolean isAll, Set<UUID> partitions, List<TopicSize> large
             }
             return new FullDiskNotice(isAll, partitions, topics);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a notice of a full disk that is cut short", e);
+            throw new IllegalArgumentException("a disk-full notice is truncated", e);
         }
     }
 }

@@ -49,7 +49,7 @@ final class JournalRecovery implements ReplicaLog.Replay {
         JournalMark stored = JournalMark.decode(mark.get());
         JournalScan scan = JournalScan.read(files, directory.journal(), stored);
         LOG.info(
-                "{} was not stopped cleanly; its journal has writes of {} partitions, which are replayed",
+                "{} was not shut down cleanly; replaying the journal's writes for {} partitions",
                 directory,
                 scan.partitions().size());
         JournalRecovery recovery = new JournalRecovery(directory, directories, scan);
@@ -69,7 +69,8 @@ final class JournalRecovery implements ReplicaLog.Replay {
     /** Nothing tells which replicas had entries in what is lost, so it may be any. */
     private void loseAll(String damage) throws IOException {
         LOG.error(
-                "the journal of {} is damaged: {}. Its replicas may lack acknowledged records, and stop until they are repaired",
+                "the journal of {} is damaged: {}. Its replicas may be missing acknowledged records, and"
+                        + " are stopped until they are repaired",
                 directory,
                 damage);
         List<CompletableFuture<Void>> marked = new ArrayList<>();

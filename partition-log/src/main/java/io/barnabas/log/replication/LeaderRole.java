@@ -65,7 +65,7 @@ final class LeaderRole {
     }
 
     void elected(int epoch) {
-        LOG.debug("{}: leads epoch {} from offset {}", replica, epoch, log.endOffset());
+        LOG.debug("{}: became leader in epoch {} at offset {}", replica, epoch, log.endOffset());
         lead = new LeaderTerm(epoch, log.endOffset(), environment.metrics().replication);
     }
 
@@ -157,7 +157,7 @@ final class LeaderRole {
     private void append(PendingAppend append, Optional<TransactionPermit> permit) {
         LeaderTerm term = servingTerm();
         if (term == null || term.successor().isPresent()) {
-            append.turnAway(new AppendOutcome.Refused(AppendRefusal.NOT_LEADER, replica + " does not lead"));
+            append.turnAway(new AppendOutcome.Refused(AppendRefusal.NOT_LEADER, replica + " is not the leader"));
             return;
         }
         if (append.acks() == PartitionReplica.Acks.MAJORITY
@@ -217,7 +217,7 @@ final class LeaderRole {
         if (refusal.isPresent()) {
             append.turnAway(refusal.get());
             driver.space().successor(driver.state()).ifPresent(node -> {
-                LOG.info("{}: transfers the leadership to node {}, whose disk has room", replica, node);
+                LOG.info("{}: transferring leadership to node {}, whose disk has free space", replica, node);
                 handOver(node, new CompletableFuture<Void>().orTimeout(HAND_OVER_TIMEOUT_MS, TimeUnit.MILLISECONDS));
             });
         }
@@ -240,7 +240,7 @@ final class LeaderRole {
     }
 
     private String tooFew() {
-        return replica + " has " + reachable() + " reachable replicas in sync, min.insync.replicas asks for "
+        return replica + " has " + reachable() + " reachable in-sync replicas, but min.insync.replicas requires "
                 + driver.state().minInsyncReplicas();
     }
 
@@ -272,7 +272,7 @@ final class LeaderRole {
     void trimTo(long wanted, CompletableFuture<TrimOutcome> outcome) {
         LeaderTerm term = servingTerm();
         if (term == null) {
-            outcome.complete(new TrimOutcome.Refused(AppendRefusal.NOT_LEADER, replica + " does not lead"));
+            outcome.complete(new TrimOutcome.Refused(AppendRefusal.NOT_LEADER, replica + " is not the leader"));
             return;
         }
         long committed = driver.state().highWatermark();
@@ -295,7 +295,7 @@ final class LeaderRole {
         if (term == null || to.isEmpty() || term.successor().isPresent()) {
             done.completeExceptionally(new IOException(replica + " cannot transfer its leadership to node " + node
                     + (term != null
-                            ? ": that one is not in sync, or a transfer is under way"
+                            ? ": that node is not in sync, or a transfer is already in progress"
                             : ": it is not the leader")));
             return;
         }
@@ -372,8 +372,8 @@ final class LeaderRole {
                 now.minInsyncReplicas() > now.stored().members().current().size() / 2 + 1;
         LeaderTerm term = lead;
         return term != null && term.isWaitedFor() && aboveMajority
-                ? Optional.of("not all of the " + now.minInsyncReplicas()
-                        + " replicas that min.insync.replicas asks for have it")
+                ? Optional.of("the batch has not reached the " + now.minInsyncReplicas()
+                        + " replicas that min.insync.replicas requires")
                 : Optional.empty();
     }
 }

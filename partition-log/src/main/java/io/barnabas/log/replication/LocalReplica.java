@@ -308,7 +308,8 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
             failure = reason;
         }
         LOG.error(
-                "{} {}. The replica stops; the node and its other partitions go on. 'barnabas status' says what to do.",
+                "{} {}. The replica is stopped; the node and its other partitions keep running. Run"
+                        + " 'barnabas status' for advice.",
                 this,
                 reason,
                 cause);
@@ -329,7 +330,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
                 RepairMark.write(environment.files(), home.get().resolve(LOG_DIRECTORY), reason);
             }
         } catch (IOException e) {
-            LOG.warn("{}: cannot write down that it needs repair: {}", this, e.getMessage());
+            LOG.warn("{}: cannot record that the replica needs repair: {}", this, e.getMessage());
         }
     }
 
@@ -511,7 +512,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         execute(() -> {
             ReplicaDriver running = driver;
             if (running == null || failure != null) {
-                outcome.complete(new TrimOutcome.Refused(AppendRefusal.NOT_LEADER, this + " does not run"));
+                outcome.complete(new TrimOutcome.Refused(AppendRefusal.NOT_LEADER, this + " is not running"));
             } else {
                 running.leader().trimTo(offset, outcome);
             }
@@ -521,7 +522,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     @Override
     public CompletableFuture<TruncationPoint> truncationPoint(long forkOffset) {
-        TruncationPoint stopped = new TruncationPoint.NotReady(this + " does not run");
+        TruncationPoint stopped = new TruncationPoint.NotReady(this + " is not running");
         return ask(running -> TruncationLookup.find(this, running, forkOffset, environment.copier()))
                 .thenCompose(found -> found.orElse(CompletableFuture.completedFuture(stopped)))
                 .exceptionally(error -> new TruncationPoint.NotReady(this + " cannot be read: " + error.getMessage()));

@@ -114,7 +114,7 @@ final class MessageCodec {
             int left = frame.limit() - at - Integer.BYTES;
             int size = left < 0 ? -1 : frame.getInt(at);
             if (size < 0 || size > left) {
-                throw new IllegalArgumentException("a frame of messages that is cut short");
+                throw new IllegalArgumentException("a message frame is truncated");
             }
             messages.add(frame.slice(at + Integer.BYTES, size));
             at += Integer.BYTES + size;
@@ -234,7 +234,7 @@ final class MessageCodec {
             // Fields that a newer release has added to another message are ignored.
             return new Envelope(partition, from, to, message, carriesMore(message) ? in.slice() : NOTHING);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a message is cut short", e);
+            throw new IllegalArgumentException("a message is truncated", e);
         }
     }
 

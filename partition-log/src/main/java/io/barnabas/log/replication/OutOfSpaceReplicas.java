@@ -81,7 +81,7 @@ final class OutOfSpaceReplicas {
         for (Stopped one : stopped.values()) {
             if (one.isDue(nowNs) && stopped.remove(one.replica().partitionId(), one)) {
                 CompletableFuture<Void> attempt = reopen.apply(one.replica()).exceptionally(error -> {
-                    LOG.info("{} cannot be opened again yet: {}", one.replica(), error.getMessage());
+                    LOG.info("{} cannot be reopened yet: {}", one.replica(), error.getMessage());
                     stopped.putIfAbsent(
                             one.replica().partitionId(),
                             new Stopped(one.replica(), one.directory(), System.nanoTime(), one.wasEmpty(), false));

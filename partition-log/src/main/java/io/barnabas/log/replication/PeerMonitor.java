@@ -109,7 +109,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
                 silent.forEach(alive::remove);
             }
             silent.forEach(node -> {
-                LOG.warn("node {} sends no heartbeats any more", node);
+                LOG.warn("node {} has stopped sending heartbeats", node);
                 network.forsake(node);
                 lost(node);
             });
@@ -118,7 +118,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             }
             lanes.tick();
         } catch (RuntimeException e) {
-            LOG.error("looking after the partitions without a leader failed", e);
+            LOG.error("checking the partitions without a leader failed", e);
         }
     }
 
@@ -209,10 +209,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         if (!MessageCodec.knows(message)) {
             byte kind = message.get(message.position());
             if (passedOver.add(kind)) {
-                LOG.warn(
-                        "messages of kind {}, which node {} sends, are ignored: this node runs an older release",
-                        kind,
-                        from);
+                LOG.warn("ignoring messages of kind {} from node {}: this node runs an older release", kind, from);
             }
             return;
         }

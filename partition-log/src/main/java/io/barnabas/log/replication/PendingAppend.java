@@ -45,12 +45,12 @@ record PendingAppend(
         return switch (origin) {
             case Origin.Client client
             when client.producer().expectedLeaderEpoch().orElse(leaderEpoch) != leaderEpoch ->
-                new SequenceCheck.Early("the batch was meant for another leader epoch");
+                new SequenceCheck.Early("the batch was sent for a different leader epoch");
             case Origin.Client client when batch.header().isCopied() -> place(batch.header(), endOffset);
             case Origin.Client client
             when client.producer().expectedOffset().orElse(endOffset) != endOffset ->
                 new SequenceCheck.OutOfOrder(
-                        "the log ends at offset " + endOffset + ", and the batch was meant for another");
+                        "the log ends at offset " + endOffset + ", but the batch was sent for a different offset");
             case Origin.Client client -> inTurn(producers, permit.filter(given -> given.leaderEpoch() == leaderEpoch));
             case Origin.Marker(TransactionEnd end) -> producers.checkEnd(end);
         };
@@ -70,9 +70,9 @@ record PendingAppend(
             default -> false;
         };
         return canBeEarly && producer().isEarlierBatchMissing()
-                ? new SequenceCheck.Early("the batches of producer "
-                        + batch.header().producerId() + " before sequence "
-                        + batch.header().baseSequence() + " were refused and must be sent again first")
+                ? new SequenceCheck.Early(
+                        "the batches of producer " + batch.header().producerId() + " before sequence "
+                                + batch.header().baseSequence() + " were rejected and must be sent again first")
                 : check;
     }
 
@@ -87,7 +87,7 @@ record PendingAppend(
         return copied.nextOffset() <= endOffset
                 ? new SequenceCheck.Duplicate(copied.baseOffset(), copied.lastOffset())
                 : new SequenceCheck.OutOfOrder("the log ends at offset " + endOffset
-                        + ", and the copied batch stands at " + copied.baseOffset());
+                        + ", but the copied batch starts at offset " + copied.baseOffset());
     }
 
     /** Answers a batch that is not appended. */

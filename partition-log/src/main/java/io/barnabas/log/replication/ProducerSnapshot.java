@@ -78,7 +78,8 @@ public record ProducerSnapshot(long offset, long highWatermark, ProducerLedger p
         try {
             KnownProducers message = KnownProducers.parseFrom(bytes);
             if (message.getVersion() != VERSION) {
-                throw new IOException("is of version " + message.getVersion() + ", this program reads " + VERSION);
+                throw new IOException(
+                        "has version " + message.getVersion() + ", but this release reads version " + VERSION);
             }
             return new ProducerSnapshot(
                     message.getOffset(),

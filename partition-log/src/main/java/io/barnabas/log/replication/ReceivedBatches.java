@@ -26,12 +26,13 @@ final class ReceivedBatches {
         List<LogBatch> batches = new ArrayList<>();
         for (int at = 0; at < frame.limit(); ) {
             if (frame.limit() - at < BatchHeader.SIZE) {
-                throw new IOException("a batch is cut short");
+                throw new IOException("a batch is truncated");
             }
             BatchHeader header = BatchHeader.parse(frame, at);
             int size = header.sizeInBytes();
             if (size < BatchHeader.SIZE || size > frame.limit() - at) {
-                throw new IOException("a batch of " + size + " bytes where " + (frame.limit() - at) + " came");
+                throw new IOException(
+                        "a batch declares " + size + " bytes, but " + (frame.limit() - at) + " were received");
             }
             if (BatchRules.crcOf(frame, at, size) != header.crc()) {
                 throw new IOException("the batch of offset " + header.baseOffset() + " is damaged");
@@ -42,7 +43,7 @@ final class ReceivedBatches {
                 batches.add(new LogBatch(header, bytes, at == frame.limit() ? release : NOTHING));
             } else if (header.nextOffset() > endOffset) {
                 throw new IOException("the batch of offsets " + header.baseOffset() + " to " + header.lastOffset()
-                        + " reaches over the log's end " + endOffset);
+                        + " overlaps the log end offset " + endOffset);
             } else {
                 at += size;
             }

@@ -171,7 +171,7 @@ final class ReplicaDriver {
                     environment.elected().accept(replica);
                 }
             }
-            case Effect.LeadershipLost deposed -> leader.end(AppendRefusal.NOT_LEADER, replica + " lost the lead");
+            case Effect.LeadershipLost deposed -> leader.end(AppendRefusal.NOT_LEADER, replica + " lost leadership");
             case Effect.ChangeCanEnd(long generation) -> leader.ifElected(term -> term.changeCanEnd(generation));
         }
     }

@@ -297,10 +297,10 @@ public final class ReplicaHost implements PartitionHost {
     public CompletableFuture<Void> repair(UUID id) {
         LocalReplica replica = replicas.get(id);
         if (replica == null) {
-            return CompletableFuture.failedFuture(new IOException("no replica of partition " + id + " is here"));
+            return CompletableFuture.failedFuture(new IOException("this node has no replica of partition " + id));
         }
         return replica.status().failure().isEmpty()
-                ? CompletableFuture.failedFuture(new IOException(replica + " is well, there is nothing to repair"))
+                ? CompletableFuture.failedFuture(new IOException(replica + " is healthy; there is nothing to repair"))
                 : config.renewal().apply(id);
     }
 
@@ -391,8 +391,8 @@ public final class ReplicaHost implements PartitionHost {
         Optional<LogDirectory> target = directories.at(directory);
         LocalReplica replica = replicas.get(id);
         if (target.isEmpty() || replica == null) {
-            return CompletableFuture.failedFuture(
-                    new IOException(target.isEmpty() ? directory + " is not in log.dirs" : id + " is not here"));
+            return CompletableFuture.failedFuture(new IOException(
+                    target.isEmpty() ? directory + " is not in log.dirs" : id + " is not on this node"));
         }
         if (replica.status().failure().isPresent()) {
             directories.prefer(id, target.get());
@@ -472,7 +472,7 @@ public final class ReplicaHost implements PartitionHost {
         CompletableFuture<Void> done = new CompletableFuture<>();
         LocalReplica replica = replicas.get(id);
         if (replica == null) {
-            done.completeExceptionally(new IOException("no replica of partition " + id + " is here"));
+            done.completeExceptionally(new IOException("this node has no replica of partition " + id));
         } else {
             replica.inLine(running -> running.leader().handOver(node, done));
         }
@@ -527,7 +527,7 @@ public final class ReplicaHost implements PartitionHost {
             config.network().close();
             directories.close();
         } catch (IOException e) {
-            LOG.warn("closing failed; the next start puts in order what is left", e);
+            LOG.warn("closing failed; the next start recovers the remaining state", e);
         }
     }
 }

@@ -145,7 +145,7 @@ final class ReplicaLog implements Closeable {
         Optional<String> fault = RepairMark.read(files, directory);
         if (fault.isPresent()) {
             throw new LostDataException(
-                    "it was given up earlier because it " + fault.get() + "; " + ReplicaStatus.NEEDS_REPAIR);
+                    "it was stopped earlier because it " + fault.get() + "; " + ReplicaStatus.NEEDS_REPAIR);
         }
         ProducerSnapshot snapshot = LogReplay.newestSnapshot(files, directory);
         RecoveryPoint known = setting.recoveryPoint();
@@ -166,7 +166,7 @@ final class ReplicaLog implements Closeable {
                     setting.clockMs().getAsLong());
             if (!isWhole) {
                 throw new LostDataException("its segments end at offset " + segments.logEndOffset()
-                        + " but later offsets were durable, and the journal lacks those in between");
+                        + " but later offsets were durable, and the offsets in between are missing from the journal");
             }
             replay.done(setting.partition());
             known.require(Math.max(segments.logEndOffset(), start.offset()));
@@ -175,8 +175,8 @@ final class ReplicaLog implements Closeable {
                 segments.trimTo(start.offset());
             }
             if (segments.logStartOffset() > start.offset()) {
-                throw new IOException("its segments begin at offset " + segments.logStartOffset()
-                        + " but the log was trimmed to offset " + start.offset() + " only");
+                throw new IOException("its segments start at offset " + segments.logStartOffset()
+                        + " but the log was trimmed only to offset " + start.offset());
             }
             if (segments.logEndOffset() < snapshot.offset()) {
                 throw new LostDataException("its segments end at offset " + segments.logEndOffset()

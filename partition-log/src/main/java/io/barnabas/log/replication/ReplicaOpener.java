@@ -108,7 +108,7 @@ final class ReplicaOpener {
 
     private StoredReplicaCodec.Stored stored(UUID id) throws IOException {
         return StoredReplicaCodec.decode(
-                directories.stored(id).orElseThrow(() -> new IOException("its Raft state is gone")));
+                directories.stored(id).orElseThrow(() -> new IOException("its Raft state is missing")));
     }
 
     /** Whether the replica on the disks has to be stopped and opened again, for a truncation of committed records. */
@@ -177,7 +177,7 @@ final class ReplicaOpener {
         } catch (IOException e) {
             throw new CompletionException(e);
         }
-        LOG.info("{} had stopped for lack of disk space, and is opened again", stopped);
+        LOG.info("{} had stopped because the disk was full; reopening it", stopped);
         LocalReplica replica = openFromDisk(id);
         Optional.ofNullable(specs.get(id)).ifPresent(replica::configure);
     }
@@ -274,7 +274,7 @@ final class ReplicaOpener {
         try {
             ReplicaLog.Opened opened = openLog(id, created.state().self().incarnation(), replica);
             if (opened.log().endOffset() > 0) {
-                throw new IOException("a new replica finds records of another one");
+                throw new IOException("the directory of a new replica contains records of another replica");
             }
             run(
                     replica,

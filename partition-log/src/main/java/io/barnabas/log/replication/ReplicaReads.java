@@ -114,7 +114,7 @@ final class ReplicaReads {
                     task -> environment.readers().execute(directory.get(), task));
         } catch (RejectedExecutionException e) {
             return CompletableFuture.completedFuture(
-                    new ReadOutcome.Loading(replica.offsets(), "too many reads wait for " + directory.get()));
+                    new ReadOutcome.Loading(replica.offsets(), "too many reads are waiting for " + directory.get()));
         }
     }
 

@@ -61,7 +61,7 @@ final class ReplicaSalvage {
             end = Math.max(end, known.endOffset());
             start = Math.max(start, StartOffsetFile.read(files, log).offset());
         } catch (IOException e) {
-            LOG.warn("{}: {}; the log begins with what is there", log, e.getMessage());
+            LOG.warn("{}: {}; the log starts at the first remaining record", log, e.getMessage());
         }
         List<LogSalvage.Lost> lost = new ArrayList<>();
         if (!journaled.isEmpty()) {
@@ -71,7 +71,7 @@ final class ReplicaSalvage {
         lost.addAll(left.lost());
         StartOffsetFile.read(files, log).raiseTo(left.startOffset());
         LOG.warn(
-                "{}-{} goes on with what is left in {}: offsets {} to {}{}",
+                "{}-{} continues with the records that remain in {}: offsets {} to {}{}",
                 spec.topic(),
                 spec.partition(),
                 log,
@@ -79,7 +79,7 @@ final class ReplicaSalvage {
                 left.endOffset() - 1,
                 lost.isEmpty()
                         ? ""
-                        : "; what was at these is lost: "
+                        : "; the records at these offsets are lost: "
                                 + lost.stream().distinct().toList());
         List<Start> epochs = left.epochs().stream()
                 .map(epoch -> new Start(epoch.epoch(), epoch.offset()))

@@ -85,7 +85,7 @@ final class ReplicaSpace {
     private AppendOutcome.Refused refusal(int node, List<TopicSize> largestTopics) {
         return new AppendOutcome.Refused(
                 AppendRefusal.STORAGE_FAILED,
-                replica + " takes no records until there is room: the disk of node " + node + " is full",
+                replica + " rejects writes until space is freed: the disk of node " + node + " is full",
                 List.of(),
                 largestTopics);
     }

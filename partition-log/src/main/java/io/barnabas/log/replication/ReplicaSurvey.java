@@ -54,7 +54,10 @@ final class ReplicaSurvey {
                     log.isEmpty() ? LogRemains.NOTHING : LogSurvey.run(environment.files(), log.get(), start);
             return Optional.of(withJournal(inSegments, opener.unreplayed(partitionId), start));
         } catch (IOException e) {
-            LOG.warn("cannot find out what is left of the replica of partition {}: {}", partitionId, e.getMessage());
+            LOG.warn(
+                    "cannot determine which records remain in the replica of partition {}: {}",
+                    partitionId,
+                    e.getMessage());
             return Optional.empty();
         }
     }

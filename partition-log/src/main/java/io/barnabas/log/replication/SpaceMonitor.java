@@ -84,7 +84,7 @@ final class SpaceMonitor implements AutoCloseable {
                     pauseMs = Math.clamp(measure() / BYTES_PER_MS, SHORTEST_PAUSE_MS, LONGEST_PAUSE_MS);
                     afterEach.run();
                 } catch (RuntimeException e) {
-                    LOG.error("checking the free disk space failed and is tried again", e);
+                    LOG.error("checking the free disk space failed and will be retried", e);
                 }
             }
         } catch (InterruptedException e) {

@@ -57,8 +57,8 @@ final class StoredReplicaCodec {
         try {
             StoredReplica message = StoredReplica.parseFrom(bytes);
             if (message.getVersion() != VERSION) {
-                throw new IOException("its Raft state is written in version " + message.getVersion()
-                        + ", this program reads " + VERSION);
+                throw new IOException("its Raft state has version " + message.getVersion()
+                        + ", but this release reads version " + VERSION);
             }
             MemberList members = message.getMembers();
             return new Stored(

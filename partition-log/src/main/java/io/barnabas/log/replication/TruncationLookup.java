@@ -55,9 +55,9 @@ final class TruncationLookup {
         if (!replica.leads() || !driver.leader().leads()) {
             return Optional.of("has no leader on this node");
         } else if (!replica.isCopy()) {
-            return Optional.of("still takes the records of clients");
+            return Optional.of("still accepts writes from clients");
         } else if (!ReplicaTruncation.hasCommittedAll(state)) {
-            return Optional.of("waits for its replicas to confirm the end of the log");
+            return Optional.of("is waiting for its replicas to confirm the end of the log");
         } else if (driver.log().producers().stableOffset(end) < end) {
             return Optional.of("has an open transaction");
         }
@@ -85,7 +85,7 @@ final class TruncationLookup {
             TruncationScan scan = new TruncationScan(from, forkOffset);
             segments.scan(from, endOffset, (batch, position) -> scan.add(batch));
             if (segments.logStartOffset() > from) {
-                throw new IOException("it was trimmed meanwhile");
+                throw new IOException("it was trimmed concurrently");
             }
             if (scan.found().isPresent() || from == start) {
                 return scan.found().orElse(0);

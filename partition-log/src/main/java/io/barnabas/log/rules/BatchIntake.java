@@ -77,7 +77,7 @@ public final class BatchIntake {
                     Reason.INVALID,
                     config.isCopy()
                             ? "the topic follows another cluster; clients may write to it after 'barnabas follow --finish'"
-                            : "the topic follows no other cluster"));
+                            : "the topic does not follow another cluster"));
         }
         long most = RecordStream.largestUnpacked(header.sizeInBytes());
         RecordStream.Limits within = new RecordStream.Limits(Math.min(most, limits.unpackedBytes()), limits.buffers());
@@ -126,7 +126,7 @@ public final class BatchIntake {
         } catch (PackedBatch.FullException e) {
             return new Invalid(
                     Reason.TOO_LARGE,
-                    "the batch has " + batch.remaining() + " bytes, and more than max.message.bytes allows ("
+                    "the batch has " + batch.remaining() + " bytes, and exceeds max.message.bytes ("
                             + config.maxMessageBytes() + ") when stored with compression.type="
                             + config.compression().type());
         }

@@ -36,29 +36,34 @@ public final class BatchRules {
         byte magic = batch.get(start + BatchHeader.MAGIC_AT);
         if (magic != BatchHeader.MAGIC) {
             return new Invalid(
-                    Reason.UNSUPPORTED_MAGIC, "record format " + magic + " is not taken, only format 2 (Kafka 0.11)");
+                    Reason.UNSUPPORTED_MAGIC,
+                    "record format " + magic + " is not supported; expected format 2 (Kafka 0.11 or later)");
         }
         if (size < BatchHeader.SIZE) {
-            return new Invalid(Reason.CORRUPT, "only " + size + " bytes, a batch header alone has " + BatchHeader.SIZE);
+            return new Invalid(
+                    Reason.CORRUPT, "only " + size + " bytes, but a batch header alone has " + BatchHeader.SIZE);
         }
         BatchHeader header = BatchHeader.parse(batch, start);
         int declared = header.sizeInBytes();
         if (declared < BatchHeader.SIZE || declared > size) {
-            return new Invalid(Reason.CORRUPT, "the batch says it has " + declared + " bytes but " + size + " came");
+            return new Invalid(
+                    Reason.CORRUPT, "the batch declares " + declared + " bytes, but " + size + " were received");
         }
         if (declared < size) {
             return new Invalid(
-                    Reason.INVALID, (size - declared) + " bytes follow the batch; one batch is taken at a time");
+                    Reason.INVALID,
+                    (size - declared) + " bytes follow the batch; only one batch is accepted at a time");
         }
         if (size > maxMessageBytes) {
             return new Invalid(
-                    Reason.TOO_LARGE, "the batch has " + size + " bytes, max.message.bytes allows " + maxMessageBytes);
+                    Reason.TOO_LARGE,
+                    "the batch has " + size + " bytes, but max.message.bytes allows " + maxMessageBytes);
         }
         int crc = crcOf(batch, start, size);
         if (crc != header.crc()) {
             return new Invalid(
                     Reason.CORRUPT,
-                    "CRC-32C of the batch is " + Integer.toHexString(crc) + ", its header says "
+                    "CRC-32C of the batch is " + Integer.toHexString(crc) + ", but its header has "
                             + Integer.toHexString(header.crc()));
         }
         return (header.isCopied() ? checkCopied(header) : checkContent(header))
@@ -79,7 +84,7 @@ public final class BatchRules {
      */
     private static Optional<Invalid> checkCopied(BatchHeader header) {
         if (header.isControl() || header.isTransactional() || header.isIdempotent()) {
-            return invalid("a copied batch may not speak of producers or transactions of the other cluster");
+            return invalid("a copied batch must not refer to producers or transactions of the other cluster");
         }
         int count = header.recordCount();
         if (header.baseOffset() < 0 || count < 0 || header.lastOffsetDelta() < Math.max(0, count - 1)) {
@@ -91,7 +96,7 @@ public final class BatchRules {
 
     private static Optional<Invalid> checkContent(BatchHeader header) {
         if (header.isControl()) {
-            return invalid("control batches are written by servers only");
+            return invalid("clients cannot write control batches");
         }
         if (header.isTransactional() && !header.isIdempotent()) {
             return invalid("a transactional batch without a producer id");
@@ -118,7 +123,7 @@ public final class BatchRules {
         }
         int count = header.recordCount();
         return !header.isCompressed() && (long) count * SMALLEST_RECORD > header.sizeInBytes() - BatchHeader.SIZE
-                ? invalid(count + " records cannot stand in a batch of " + header.sizeInBytes() + " bytes")
+                ? invalid(count + " records cannot fit in a batch of " + header.sizeInBytes() + " bytes")
                 : Optional.empty();
     }
 

@@ -115,7 +115,8 @@ public final class KeptRecords {
             BatchHeader.writeCrc(copy, 0, BatchRules.crcOf(copy, 0, copy.remaining()));
             return copy;
         } catch (PackedBatch.FullException e) {
-            throw UnreadableRecordsException.broken("what would stay of the batch takes several times its size");
+            throw UnreadableRecordsException.broken(
+                    "the compacted batch would be several times larger than the original");
         }
     }
 

@@ -90,7 +90,7 @@ public final class ProducerLedger {
             ProducerEntry entry = known.get();
             if (header.producerEpoch() < entry.epoch()) {
                 return new Fenced("producer " + header.producerId() + " sent epoch " + header.producerEpoch()
-                        + ", epoch " + entry.epoch() + " is known already");
+                        + ", but its current epoch is " + entry.epoch());
             }
             Optional<ProducerEntry.Sent> twin = header.producerEpoch() == entry.epoch()
                     ? entry.find(header.baseSequence(), header.lastSequence())
@@ -135,14 +135,14 @@ public final class ProducerLedger {
         if (last.isEmpty()) {
             return first == 0
                     ? NEXT
-                    : new OutOfOrder("producer " + header.producerId() + " began epoch " + header.producerEpoch()
+                    : new OutOfOrder("producer " + header.producerId() + " started epoch " + header.producerEpoch()
                             + " at sequence " + first + " instead of 0");
         }
         int expected = (last.get() + 1) & Integer.MAX_VALUE;
         return first == expected
                 ? NEXT
                 : new OutOfOrder("producer " + header.producerId() + " sent sequences " + first + " to "
-                        + header.lastSequence() + ", expected is " + expected);
+                        + header.lastSequence() + ", but sequence " + expected + " was expected");
     }
 
     /**

@@ -169,7 +169,7 @@ public final class RecordStream implements AutoCloseable {
         }
         if (index + 1 >= count) {
             if (at < end || fill()) {
-                throw broken("the batch has more than the " + count + " records it announces");
+                throw broken("the batch has more than the " + count + " records that it declares");
             }
             if (input == null && copy != null) {
                 copy.take(window, (int) -passed, (int) position());
@@ -429,7 +429,7 @@ public final class RecordStream implements AutoCloseable {
                 return raw >>> 1 ^ -(raw & 1);
             }
         }
-        throw broken("a number in it has no end");
+        throw broken("it contains an unterminated varint");
     }
 
     private long readVarlong() throws UnreadableRecordsException {
@@ -445,7 +445,7 @@ public final class RecordStream implements AutoCloseable {
                 return raw >>> 1 ^ -(raw & 1);
             }
         }
-        throw broken("a number in it has no end");
+        throw broken("it contains an unterminated varint");
     }
 
     /** Reads the next chunk when the window is used up; returns false when there is none. */
@@ -467,7 +467,7 @@ public final class RecordStream implements AutoCloseable {
         }
         end = read;
         if (passed + end > limit) {
-            throw UnreadableRecordsException.overLimit("the records unpack to more than " + limit + " bytes");
+            throw UnreadableRecordsException.overLimit("the records decompress to more than " + limit + " bytes");
         }
         if (copy != null) {
             copy.take(window, 0, end);
@@ -480,17 +480,17 @@ public final class RecordStream implements AutoCloseable {
     }
 
     private UnreadableRecordsException cutOff() {
-        return broken("the records end within it");
+        return broken("it is truncated");
     }
 
     private UnreadableRecordsException broken(String what) {
-        return UnreadableRecordsException.broken("record " + index + " is no record: " + what);
+        return UnreadableRecordsException.broken("record " + index + " is malformed: " + what);
     }
 
     /** Wraps any exception: codecs throw various ones for damaged data. */
     private static UnreadableRecordsException notUnpacked(Exception e) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
-        return UnreadableRecordsException.broken("the records cannot be unpacked: " + cause);
+        return UnreadableRecordsException.broken("the records cannot be decompressed: " + cause);
     }
 
     @Override

@@ -48,8 +48,8 @@ sealed interface RecordWalk {
             if (records.length() > maxBytes) {
                 return new Refused(new Invalid(
                         Reason.INVALID,
-                        "record " + index + " unpacks to " + records.length()
-                                + " bytes, and max.decompressed.message.bytes allows " + maxBytes));
+                        "record " + index + " decompresses to " + records.length()
+                                + " bytes, but max.decompressed.message.bytes allows " + maxBytes));
             }
             inspector.inspect(records);
             if (keysNeeded && !records.hasKey()) {
@@ -70,8 +70,9 @@ sealed interface RecordWalk {
             if (records.offsetDelta() <= last || records.offsetDelta() > header.lastOffsetDelta()) {
                 return new Refused(new Invalid(
                         Reason.INVALID,
-                        "record " + records.index() + " has offset " + records.offsetDelta() + " in its batch, after "
-                                + last + " and before " + (header.lastOffsetDelta() + 1L) + " at most"));
+                        "record " + records.index() + " has offset " + records.offsetDelta()
+                                + " in its batch; expected an offset above " + last + " and below "
+                                + (header.lastOffsetDelta() + 1L)));
             }
             last = records.offsetDelta();
         }
@@ -88,7 +89,7 @@ sealed interface RecordWalk {
         RecordFault first = faults.getFirst();
         return new Refused(new Invalid(
                 timely ? Reason.INVALID : Reason.INVALID_TIMESTAMP,
-                "records were refused, the first is record " + first.index() + " of the batch: " + first.message(),
+                "records were rejected; the first is record " + first.index() + " of the batch: " + first.message(),
                 List.copyOf(faults)));
     }
 }

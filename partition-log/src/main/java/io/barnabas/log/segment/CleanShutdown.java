@@ -148,7 +148,7 @@ final class CleanShutdown {
             throw new CorruptLogException(
                     file,
                     Math.min(size, extent.size()),
-                    "the file has " + size + " bytes, it had " + extent.size() + " when the log was closed");
+                    "the file has " + size + " bytes, but had " + extent.size() + " when the log was closed");
         }
         return extent;
     }

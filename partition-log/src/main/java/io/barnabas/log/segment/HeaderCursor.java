@@ -106,11 +106,11 @@ final class HeaderCursor {
     /** Returns why a header cannot be that of a stored batch when {@code left} bytes are left; empty when it can. */
     static Optional<String> faultOf(BatchHeader header, long left) {
         if (header.magic() != BatchHeader.MAGIC) {
-            return Optional.of("a batch of format " + header.magic() + " stands there, expected is 2");
+            return Optional.of("found a batch of format " + header.magic() + "; expected format 2");
         }
         if (header.sizeInBytes() < BatchHeader.SIZE || header.sizeInBytes() > left) {
-            return Optional.of("a batch says it has " + (header.sizeInBytes() & 0xFFFF_FFFFL) + " bytes, the file has "
-                    + left + " left");
+            return Optional.of("a batch declares " + (header.sizeInBytes() & 0xFFFF_FFFFL) + " bytes, but only " + left
+                    + " remain in the file");
         }
         // Compaction removes records, and keeps an empty batch for the sake of its header.
         if (header.recordCount() < 0

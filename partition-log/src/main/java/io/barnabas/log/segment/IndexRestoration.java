@@ -78,8 +78,8 @@ final class IndexRestoration {
                 throw new CorruptLogException(
                         segment.file().path(),
                         whole.size(),
-                        "a batch of offset " + header.baseOffset() + " stands where offset " + whole.nextOffset()
-                                + " or a higher one must follow");
+                        "found a batch at offset " + header.baseOffset() + " where offset " + whole.nextOffset()
+                                + " or higher was expected");
             }
             if (segment.entries().isDue(whole, header, lastIndexed)) {
                 found.add(whole.entry(segment.baseOffset(), header.baseOffset()));
@@ -98,7 +98,8 @@ final class IndexRestoration {
             throw new CorruptLogException(
                     segment.file().path(),
                     whole.size(),
-                    "the file ends at offset " + whole.nextOffset() + ", its batches reached " + end.nextOffset());
+                    "the file ends at offset " + whole.nextOffset() + ", but its batches previously reached offset "
+                            + end.nextOffset());
         }
         if (give(segment, begun, found)) {
             segment.measured(whole);

@@ -235,7 +235,7 @@ public final class LogFilters {
 
     private synchronized void discard(Segment segment, State state, IOException cause) {
         if (isCurrent(segment, state)) {
-            LOG.warn("{} is built again: {}", fileOf(segment), DiskFault.reasonOf(cause));
+            LOG.warn("rebuilding {}: {}", fileOf(segment), DiskFault.reasonOf(cause));
             remove(segment);
         }
     }

@@ -24,7 +24,7 @@ public record Pending(BatchHeader header, List<ByteBuffer> bytes) {
         }
         if (size != header.sizeInBytes()) {
             throw new IllegalArgumentException(
-                    "the batch's header says " + header.sizeInBytes() + " bytes, " + size + " are there");
+                    "the batch header declares " + header.sizeInBytes() + " bytes, but " + size + " are present");
         }
     }
 

@@ -415,7 +415,7 @@ final class SegmentFile {
         // A segment is always in the directory of its log.
         Path directory = Objects.requireNonNull(path.getParent());
         if (created && !deleted && !files.list(directory).contains(path) && !deleted) {
-            throw new CorruptLogException(path, 0, "the file is gone");
+            throw new CorruptLogException(path, 0, "the file is missing");
         }
     }
 

@@ -88,8 +88,8 @@ final class SegmentReads {
         long start = all.getFirst().baseOffset();
         if (offset < start) {
             throw new IllegalArgumentException(
-                    "log " + all.getFirst().file().path().getParent() + " begins at offset " + start + ", offset "
-                            + offset + " is not there");
+                    "log " + all.getFirst().file().path().getParent() + " starts at offset " + start
+                            + " and does not contain offset " + offset);
         }
         return all.get(indexOf(all, offset));
     }

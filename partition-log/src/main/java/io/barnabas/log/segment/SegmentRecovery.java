@@ -124,7 +124,7 @@ final class SegmentRecovery {
         Path path = fileOf(directory, base);
         long expected = segments.isEmpty() ? base : segments.getLast().extent().nextOffset();
         if (base != expected) {
-            String gap = "the log before it ends at offset " + expected;
+            String gap = "the preceding log ends at offset " + expected;
             if (expected < durableOffset) {
                 throw new CorruptLogException(path, 0, gap);
             }
@@ -252,8 +252,8 @@ final class SegmentRecovery {
             return fault;
         }
         if (header.baseOffset() < whole.nextOffset()) {
-            return Optional.of("a batch of offset " + header.baseOffset() + " stands where offset " + whole.nextOffset()
-                    + " or a higher one must follow");
+            return Optional.of("found a batch at offset " + header.baseOffset() + " where offset " + whole.nextOffset()
+                    + " or higher was expected");
         }
         if (header.baseOffset() >= recoveryOffset) {
             batchesChecked++;

@@ -90,15 +90,15 @@ final class SegmentScrub {
         while (position - begun < CHUNK && position < extent.size()) {
             BatchHeader header = header();
             if (header.baseOffset() < next) {
-                throw damaged("a batch of offset " + header.baseOffset() + " stands where offset " + next
-                        + " or a higher one must follow");
+                throw damaged("found a batch at offset " + header.baseOffset() + " where offset " + next
+                        + " or higher was expected");
             }
             if (header.partitionLeaderEpoch() < epoch) {
                 throw damaged("leader epoch " + header.partitionLeaderEpoch() + " follows the newer epoch " + epoch);
             }
             if (header.nextOffset() > extent.nextOffset()) {
-                throw damaged("a batch reaches to offset " + header.lastOffset() + ", the segment ends before "
-                        + extent.nextOffset());
+                throw damaged("a batch extends to offset " + header.lastOffset()
+                        + ", but the segment ends before offset " + extent.nextOffset());
             }
             if (header.nextOffset() > upperOffset) {
                 return position - begun;
@@ -153,7 +153,8 @@ final class SegmentScrub {
             chunkStart = at;
             from = 0;
             if (read < wanted && read < length) {
-                throw damaged("the file ends at byte " + (at + read) + ", it had " + extent.size());
+                throw damaged(
+                        "the file ends at byte " + (at + read) + ", but previously had " + extent.size() + " bytes");
             }
         }
         return chunk.slice((int) from, length);

@@ -130,11 +130,11 @@ public final class SegmentWalk implements Closeable {
         }
         BatchHeader header = headerAt(at);
         if (header.magic() != BatchHeader.MAGIC) {
-            return Optional.of("a batch of format " + header.magic() + " stands there, expected is 2");
+            return Optional.of("found a batch of format " + header.magic() + "; expected format 2");
         }
         if (header.sizeInBytes() < BatchHeader.SIZE || header.sizeInBytes() > left) {
-            return Optional.of("a batch says it has " + (header.sizeInBytes() & 0xFFFF_FFFFL) + " bytes, the file has "
-                    + left + " left");
+            return Optional.of("a batch declares " + (header.sizeInBytes() & 0xFFFF_FFFFL) + " bytes, but only " + left
+                    + " remain in the file");
         }
         boolean sound = header.baseOffset() >= 0
                 && header.recordCount() >= 0

@@ -26,8 +26,8 @@ public interface ObjectStore {
     /** Fails unless the store of one cluster's objects has its {@link #MARKER}. */
     static void requireMarker(ObjectStore store) throws IOException {
         if (store.get(MARKER).isEmpty()) {
-            throw new IOException("this node does not find the cluster's " + MARKER
-                    + " at storage.url; a directory must be mounted on all nodes");
+            throw new IOException("this node cannot find the cluster's " + MARKER
+                    + " at storage.url; a shared directory must be mounted on all nodes");
         }
     }
 

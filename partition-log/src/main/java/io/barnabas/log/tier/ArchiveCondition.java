@@ -46,20 +46,21 @@ record ArchiveCondition(
             return Optional.of(new Trouble(Cause.PAUSED, "uploads are paused by remote.log.copy.disable"));
         } else if (isLate && end >= offsets.lastStableOffset() && end < offsets.highWatermark()) {
             return Optional.of(new Trouble(
-                    Cause.OPEN_TRANSACTION, "a transaction is open since offset " + offsets.lastStableOffset()));
+                    Cause.OPEN_TRANSACTION, "a transaction has been open since offset " + offsets.lastStableOffset()));
         }
         return isLate
                 ? Optional.of(new Trouble(
-                        Cause.SLOW_UPLOADS, "uploads are slower than producers, or the storage does not answer"))
+                        Cause.SLOW_UPLOADS, "uploads are slower than producers, or remote storage does not respond"))
                 : Optional.empty();
     }
 
     private Optional<String> abandoned(Manifest manifest) {
         return manifest.abandoned().stream()
                 .findFirst()
-                .map(lost -> "the log was recovered without records that were uploaded; 'barnabas restore URL --topic "
-                        + topic() + " --as " + topic() + "-before --until " + Instant.ofEpochMilli(lost.expiredMs() - 1)
-                        + "', with storage.url as the URL, brings them back within storage.backup.retention.ms");
+                .map(lost -> "the log was recovered without some records that had been uploaded; to restore them"
+                        + " within storage.backup.retention.ms, run 'barnabas restore URL --topic " + topic() + " --as "
+                        + topic() + "-before --until " + Instant.ofEpochMilli(lost.expiredMs() - 1)
+                        + "' with storage.url as the URL");
     }
 
     /** @param readFailure why a consumer's last download failed, if it did */
@@ -68,7 +69,8 @@ record ArchiveCondition(
         long end = manifest.map(Manifest::endOffset).orElse(-1L);
         Optional<String> refused = local.config().tiering().needsRepair()
                 ? Optional.of(
-                        local.name() + " was recovered, and serves once it has its records back from the remote storage"
+                        local.name() + " was recovered, and becomes available when its records have been restored from"
+                                + " remote storage"
                                 + failures.step().map(cause -> "; " + cause).orElse(""))
                 : refusal;
         Optional<Trouble> trouble = refused.map(
@@ -111,18 +113,18 @@ record ArchiveCondition(
                         .findFirst()
                         .map(first -> directory + first.name() + " is damaged"
                                 + (first.fromOffset() < localStart
-                                        ? ": put an intact copy in its place. "
+                                        ? ": replace it with an intact copy. "
                                                 + trimAdvice(Math.min(first.toOffset(), localStart))
                                         : ", and is uploaded again")));
     }
 
     private String lost(OffsetRange hole) {
-        return RemoteReader.missing(hole) + ": put their objects back. " + trimAdvice(hole.to());
+        return RemoteReader.missing(hole) + ": restore their objects. " + trimAdvice(hole.to());
     }
 
     private String trimAdvice(long offset) {
         return "If that is impossible, 'barnabas partition trim " + topic() + ":" + local.partition() + " --before "
-                + offset + "' gives up all records below that offset, the intact ones too";
+                + offset + "' deletes all records below that offset, including the intact records";
     }
 
     private String topic() {

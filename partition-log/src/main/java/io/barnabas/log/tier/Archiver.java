@@ -176,8 +176,8 @@ final class Archiver {
                 && localRetention.overdueBytes(written, offsets.lastStableOffset(), nowMs) > config.maxBacklogBytes();
         Optional<String> now = Optional.empty();
         if (isAboveLimit || overdueBytes > 0 && local.isShortOfSpace()) {
-            now = Optional.of(local.name() + " takes no records until more are in the remote storage: "
-                    + Math.ceilDiv(overdueBytes, 1 << 20) + " MB beyond its local retention wait for their upload, "
+            now = Optional.of(local.name() + " rejects writes until uploads to remote storage catch up: "
+                    + Math.ceilDiv(overdueBytes, 1 << 20) + " MB beyond its local retention are waiting for upload, "
                     + (isAboveLimit ? "more than storage.max.backlog.bytes" : "and a disk is nearly full")
                     + condition()
                             .obstacle()
@@ -212,7 +212,7 @@ final class Archiver {
         stepping.lock();
         try {
             work.run();
-            failure.ifPresent(over -> LOG.info("{}: the remote storage works again", local.name()));
+            failure.ifPresent(over -> LOG.info("{}: remote storage is available again", local.name()));
             failure = Optional.empty();
             backoffMs = FIRST_BACKOFF_MS;
         } catch (CorruptLogException e) {
@@ -235,7 +235,7 @@ final class Archiver {
     private void noteFailure(Exception e) {
         if (failure.isEmpty() && isLeader()) {
             LOG.warn(
-                    "{}: the remote storage is tried again: {}",
+                    "{}: retrying remote storage: {}",
                     local.name(),
                     DiskFault.reasonOf(e),
                     e instanceof IOException ? null : e);

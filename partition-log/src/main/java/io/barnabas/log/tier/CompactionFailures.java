@@ -23,7 +23,7 @@ final class CompactionFailures {
     /** Describes a failure that has repeated itself without progress since; empty when there is none. */
     synchronized Optional<String> lasting(long cleanedTo, long nowMs) {
         return count > 1 && this.cleanedTo == cleanedTo && nowMs - lastMs < SHOWN_MS
-                ? Optional.of("compaction fails, so the partition grows: " + reason)
+                ? Optional.of("compaction is failing, so the partition keeps growing: " + reason)
                 : Optional.empty();
     }
 }

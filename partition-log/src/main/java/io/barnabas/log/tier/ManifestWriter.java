@@ -150,7 +150,7 @@ final class ManifestWriter {
                     return after;
                 }
             }
-            throw new IOException("the manifest keeps being changed by another writer");
+            throw new IOException("another writer keeps changing the manifest");
         } finally {
             lock.unlock();
         }
@@ -191,7 +191,7 @@ final class ManifestWriter {
                 local.resignForEpochAbove(writer);
             }
             throw new IOException(
-                    "a leader of epoch " + writer + " has written the manifest, and this one has epoch " + epoch);
+                    "a leader of epoch " + writer + " has written the manifest, but this leader has epoch " + epoch);
         }
         if (found.isEmpty()) {
             ObjectStore.requireMarker(stored.store());
@@ -199,7 +199,7 @@ final class ManifestWriter {
         Optional<Manifest> newest =
                 written().filter(own -> found.isEmpty() || found.get().stamp().isBefore(own.stamp()));
         if (newest.isPresent()) {
-            LOG.warn("{}: the manifest in the remote storage is lost or old, and is written again", local.name());
+            LOG.warn("{}: the manifest in remote storage is missing or outdated; rewriting it", local.name());
             losses.incrementAndGet();
         } else {
             newest = found;
@@ -228,8 +228,9 @@ final class ManifestWriter {
         requireLeader();
         if (agreed < manifest.endOffset()) {
             LOG.warn(
-                    "{}: the log was recovered without {}, which the remote storage has. 'barnabas restore --until' with a"
-                            + " time before now brings them back, within storage.backup.retention.ms",
+                    "{}: the log was recovered without {}, which remote storage still has. To restore"
+                            + " them within storage.backup.retention.ms, run 'barnabas restore --until' with a"
+                            + " time before now",
                     local.name(),
                     new OffsetRange(agreed, manifest.endOffset()));
             return manifest.abandonedFrom(agreed, clockMs.getAsLong());
@@ -269,8 +270,8 @@ final class ManifestWriter {
                 && local.offsets().logEndOffset() == 0) {
             // The metadata shows that the log had records, and nothing says where it ended.
             throw new IOException(
-                    stored.directory() + " is empty or missing, and no disk has its records: put it back, or"
-                            + " give them up with remote.storage.enable=false and remote.log.delete.on.disable=true");
+                    stored.directory() + " is empty or missing, and no disk has its records: restore it, or discard the"
+                            + " records with remote.storage.enable=false and remote.log.delete.on.disable=true");
         }
         long first = objects.stream().mapToLong(SegmentName::baseOffset).reduce(localStart, Math::min);
         long start = reported.orElse(
@@ -280,7 +281,8 @@ final class ManifestWriter {
                 : localStart;
         if (start < end) {
             LOG.warn(
-                    "{}: the manifest in the remote storage is lost or old; {} are looked for among the segments there",
+                    "{}: the manifest in remote storage is missing or outdated; searching the uploaded"
+                            + " segments for {}",
                     local.name(),
                     new OffsetRange(start, end));
         }

@@ -329,7 +329,7 @@ public final class RemoteLog {
         long start = offset == PartitionReplica.HIGH_WATERMARK ? committed : offset;
         if (present.isEmpty() || local.config().tiering().needsRepair()) {
             return CompletableFuture.completedFuture(
-                    new TrimOutcome.Refused(AppendRefusal.NOT_LEADER, local.name() + " does not lead"));
+                    new TrimOutcome.Refused(AppendRefusal.NOT_LEADER, local.name() + " is not the leader"));
         } else if (start < 0 || start > committed) {
             return CompletableFuture.completedFuture(new TrimOutcome.OutOfRange(committed));
         }
@@ -347,7 +347,7 @@ public final class RemoteLog {
                 return new TrimOutcome.Refused(
                         AppendRefusal.TIMED_OUT,
                         local.name() + ": the records are still being uploaded for the backup; try again, or set"
-                                + " remote.log.copy.disable=true to delete them without one");
+                                + " remote.log.copy.disable=true to delete them without a backup");
             }
             Manifest trimmed = archiver.writer().startAt(start);
             TrimOutcome outcome = local.trimTo(start).join();

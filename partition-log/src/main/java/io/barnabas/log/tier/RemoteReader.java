@@ -74,7 +74,7 @@ final class RemoteReader {
     private record Key(StoredPartition stored, SegmentName name, long position) {}
 
     static String missing(OffsetRange hole) {
-        return hole + " are missing in the remote storage";
+        return hole + " are missing from remote storage";
     }
 
     /** Why a download has failed of late; empty when none has. */
@@ -147,12 +147,13 @@ final class RemoteReader {
 
     private <V> Attempt<V> attempt(RemoteSegment segment, Optional<CompletableFuture<V>> download) {
         if (download.isEmpty()) {
-            return Attempt.later("other readers fill storage.cache.bytes");
+            return Attempt.later("storage.cache.bytes is fully used by other readers");
         }
         CompletableFuture<V> result = download.get();
         return switch (result.state()) {
             case SUCCESS -> new Attempt.Ready<>(result.resultNow());
-            case RUNNING, CANCELLED -> new Attempt.Waiting<>(result, "the download from the remote storage goes on");
+            case RUNNING, CANCELLED ->
+                new Attempt.Waiting<>(result, "the download from remote storage is still in progress");
             case FAILED -> {
                 String reason =
                         "a download from the remote storage failed: " + DiskFault.reasonOf(result.exceptionNow());

@@ -131,7 +131,7 @@ public record StoredPartition(ObjectStore store, String directory) {
             }
         });
         if (!bytes(name, indexPosition, encoded.length).equals(ByteBuffer.wrap(encoded))) {
-            throw new IOException(directory + name + " has other bytes than were uploaded");
+            throw new IOException(directory + name + " differs from the uploaded data");
         }
         return indexed(name, batches.sizeInBytes(), encoded.length, index);
     }
@@ -199,8 +199,8 @@ public record StoredPartition(ObjectStore store, String directory) {
         CheckedOutputStream checked = new CheckedOutputStream(into, new CRC32C());
         read(segment.name(), chunk.position(), chunk.sizeInBytes(), checked);
         if ((int) checked.getChecksum().getValue() != chunk.crc()) {
-            throw new DamagedObjectException(directory + segment.name() + " is damaged: the checksum of the bytes from "
-                    + chunk.position() + " on is wrong");
+            throw new DamagedObjectException(directory + segment.name()
+                    + " is damaged: the checksum of the chunk at byte " + chunk.position() + " is wrong");
         }
     }
 

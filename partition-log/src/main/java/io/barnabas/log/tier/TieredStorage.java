@@ -118,7 +118,7 @@ public final class TieredStorage implements AutoCloseable {
                 log.tick(present);
             } catch (IOException | RuntimeException e) {
                 // The replica has stopped, or was trimmed, in the middle of the tick.
-                LOG.debug("{}: tiering is tried again", log, e);
+                LOG.debug("{}: tiering failed and will be retried", log, e);
             }
             if (log.isBusy()) {
                 busy.add(log);

@@ -53,7 +53,7 @@ final class FilterBuilding implements AutoCloseable {
         try {
             return replica.updateFilters() && !waits(System.nanoTime() - begunNs);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("{}: building a key filter failed, and is tried again in a minute", replica, e);
+            LOG.warn("{}: building a key filter failed; retrying in a minute", replica, e);
             failedAtNs.put(replica, System.nanoTime());
             return false;
         }

@@ -161,7 +161,7 @@ public final class ReplicaChores implements AutoCloseable {
                 replica.trimTo(start);
             }
         } catch (RuntimeException e) {
-            LOG.warn("{}: retention failed and is tried again", replica, e);
+            LOG.warn("{}: retention failed and will be retried", replica, e);
         }
     }
 

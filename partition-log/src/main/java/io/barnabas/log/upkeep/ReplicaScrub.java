@@ -55,7 +55,7 @@ public final class ReplicaScrub {
                     scrubbedAtMs = ScrubbedFile.read(files, directory.get());
                 }
             } catch (IOException e) {
-                LOG.warn("{}: when it was last scrubbed is not known: {}", replica, e.toString());
+                LOG.warn("{}: the time of the last scrub is unknown: {}", replica, e.toString());
             }
         }
         return scrubbedAtMs;
@@ -77,7 +77,7 @@ public final class ReplicaScrub {
             finding = e.getMessage();
             // The log may have been closed or replaced meanwhile: its damage says nothing of the current one.
             if (isServed(open.get())) {
-                replica.fail("was found damaged while it was scrubbed: " + e.getMessage(), e);
+                replica.fail("was found to be damaged during a scrub: " + e.getMessage(), e);
             }
         }
     }
@@ -124,7 +124,7 @@ public final class ReplicaScrub {
                 ScrubbedFile.write(files, directory.get(), nowMs);
             }
         } catch (IOException e) {
-            LOG.warn("{}: cannot write down when it was scrubbed: {}", replica, e.toString());
+            LOG.warn("{}: cannot record the time of the scrub: {}", replica, e.toString());
         }
     }
 

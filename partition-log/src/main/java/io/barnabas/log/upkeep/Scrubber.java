@@ -70,7 +70,7 @@ final class Scrubber implements AutoCloseable {
         try {
             replica.scrub().run(this::read);
         } catch (RuntimeException e) {
-            LOG.warn("{}: scrubbing failed and is tried again", replica, e);
+            LOG.warn("{}: scrubbing failed and will be retried", replica, e);
             waits(TimeUnit.MILLISECONDS.toNanos(LONGEST_WAIT_MS));
         }
     }

@@ -135,11 +135,11 @@ class DeferredFilesTest {
             byte[] written = DurableLog.newBuilder().setEndOffset(1).build().toByteArray();
             directories.storeRecoveryPoint(partition, written).join();
             Utils.delete(root("b", partition).toFile());
-            assertThatThrownBy(() -> directories.home(partition)).hasMessageContaining("its files are gone");
+            assertThatThrownBy(() -> directories.home(partition)).hasMessageContaining("its files are missing");
         }
         // The first disk still has the state of a replica that was never written.
         try (LogDirectories directories = open()) {
-            assertThat(directories.lost().get(partition)).contains("its files are gone");
+            assertThat(directories.lost().get(partition)).contains("its files are missing");
         }
     }
 

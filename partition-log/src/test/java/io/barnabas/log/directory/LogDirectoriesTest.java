@@ -230,7 +230,7 @@ class LogDirectoriesTest {
             assertThat(made.resolve("log").resolve("00000000000000000020.log")).hasContent("third");
             copy.cancel();
             Files.writeString(log.resolve("00000000000000000020.log"), "changed");
-            assertThatThrownBy(copy::copyRest).hasMessageContaining("given up");
+            assertThatThrownBy(copy::copyRest).hasMessageContaining("abandoned");
         }
     }
 

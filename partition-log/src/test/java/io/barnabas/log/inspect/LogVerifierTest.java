@@ -118,7 +118,7 @@ class LogVerifierTest {
         Place raised = log.places().get(1);
         Place after = log.places().get(2);
         KnownLog.flip(raised.file(), raised.position() + 6);
-        assertOne(log.verify(), after, "stands where offset 4100 or a higher one must follow");
+        assertOne(log.verify(), after, "where offset 4100 or higher was expected");
         KnownLog.flip(raised.file(), raised.position() + 6);
 
         KnownLog.flip(raised.file(), raised.position() + 15);
@@ -135,7 +135,7 @@ class LogVerifierTest {
         assertThat(log.verify()).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(Finding.Severity.DAMAGE);
             assertThat(finding.file()).isEqualTo(first);
-            assertThat(finding.fault()).contains("the file has");
+            assertThat(finding.fault()).contains("remain in the file");
         });
     }
 
@@ -189,7 +189,7 @@ class LogVerifierTest {
                     assertThat(finding.severity()).isEqualTo(Finding.Severity.DAMAGE);
                     assertThat(finding.file()).isIn(first, second);
                 })
-                .anySatisfy(finding -> assertThat(finding.fault()).contains("its name says"));
+                .anySatisfy(finding -> assertThat(finding.fault()).contains("its name has offset"));
     }
 
     @Test
@@ -203,7 +203,7 @@ class LogVerifierTest {
         assertThat(log.verify())
                 .isNotEmpty()
                 .allSatisfy(finding -> assertThat(finding.file()).isEqualTo(renamed))
-                .anySatisfy(finding -> assertThat(finding.fault()).contains("its name says 39"));
+                .anySatisfy(finding -> assertThat(finding.fault()).contains("its name has offset 39"));
     }
 
     @Test
@@ -223,7 +223,7 @@ class LogVerifierTest {
         assertThat(log.verify()).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(Finding.Severity.DAMAGE);
             assertThat(finding.position()).isEqualTo(end);
-            assertThat(finding.fault()).contains("a batch of offset 2 stands where offset 4");
+            assertThat(finding.fault()).contains("found a batch at offset 2 where offset 4");
         });
     }
 
@@ -242,7 +242,7 @@ class LogVerifierTest {
         assertThat(log.verify()).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(Finding.Severity.DAMAGE);
             assertThat(finding.file()).isEqualTo(files.get(2));
-            assertThat(finding.fault()).contains("are missing: the log was trimmed to offset 0 only");
+            assertThat(finding.fault()).contains("are missing: the log was trimmed only to offset 0");
         });
     }
 
@@ -255,7 +255,7 @@ class LogVerifierTest {
         assertThat(log.verify()).isNotEmpty().allSatisfy(finding -> {
             assertThat(finding.severity()).isEqualTo(Finding.Severity.DAMAGE);
             assertThat(finding.offset()).isEqualTo(4);
-            assertThat(finding.fault()).contains("the segment says segment 0 position " + place.position());
+            assertThat(finding.fault()).contains("the segment has segment 0 position " + place.position());
         });
 
         log.index(new IndexEntry(4, 0, place.position(), 5_011, 2));
@@ -264,7 +264,7 @@ class LogVerifierTest {
         assertThat(log.verify())
                 .isNotEmpty()
                 .allSatisfy(finding -> assertThat(finding.file()).isEqualTo(directory.resolve("index")))
-                .anySatisfy(finding -> assertThat(finding.fault()).contains("no batch begins there"));
+                .anySatisfy(finding -> assertThat(finding.fault()).contains("no batch starts there"));
     }
 
     @Test
@@ -300,7 +300,7 @@ class LogVerifierTest {
         }
         assertThatThrownBy(() -> KnownLog.verify(directory.resolve("index")))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("holds no segments");
+                .hasMessageContaining("contains no segments");
     }
 
     private static void assertOne(List<Finding> findings, Place place, String fault) {
@@ -326,7 +326,7 @@ class LogVerifierTest {
         assertThat(log.verify())
                 .extracting(Finding::fault)
                 .containsExactly(
-                        "the file has " + (size + 500) + " bytes, it had " + size + " when the log was closed");
+                        "the file has " + (size + 500) + " bytes, but had " + size + " when the log was closed");
     }
 
     @Test

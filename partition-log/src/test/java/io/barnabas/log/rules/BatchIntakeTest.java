@@ -251,7 +251,7 @@ class BatchIntakeTest {
             valid(tighter);
         } else {
             assertThat(((Invalid) tighter).message())
-                    .contains("unpacks to " + length + " bytes", "max.decompressed.message.bytes");
+                    .contains("decompresses to " + length + " bytes", "max.decompressed.message.bytes");
         }
     }
 
@@ -284,7 +284,7 @@ class BatchIntakeTest {
                 ByteBuffer batch = Batches.changed(packed.finish(), copy -> {});
                 Invalid invalid = invalid(BatchIntake.take(batch, AS_SENT, NOW));
                 assertThat(invalid.reason()).isEqualTo(Reason.INVALID);
-                assertThat(invalid.message()).contains("record 0 is no record");
+                assertThat(invalid.message()).contains("record 0 is malformed");
             }
         }
     }

@@ -163,7 +163,7 @@ class SegmentRecoveryTest {
         Files.write(file(0), file);
         try (SegmentLog log = open(0)) {
             assertLogIs(log, written, "stale batch");
-            assertThat(log.recovery().cut().orElseThrow().reason()).contains("must follow");
+            assertThat(log.recovery().cut().orElseThrow().reason()).contains("was expected");
         }
     }
 

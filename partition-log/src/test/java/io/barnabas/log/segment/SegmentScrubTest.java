@@ -104,7 +104,7 @@ class SegmentScrubTest {
         Files.delete(second);
         assertThatThrownBy(() -> log.verify(log.logEndOffset(), bytes -> true))
                 .isInstanceOf(CorruptLogException.class)
-                .hasMessageContaining("the file is gone");
+                .hasMessageContaining("the file is missing");
     }
 
     @Test

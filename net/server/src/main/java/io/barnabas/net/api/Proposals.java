@@ -109,6 +109,6 @@ public final class Proposals {
                     Errors.REQUEST_TIMED_OUT, cause.getMessage() + "; the change may or may not take effect");
         }
         LOG.error("proposing {} failed", what, cause);
-        return new Answer.Failed(Errors.UNKNOWN_SERVER_ERROR, "the change failed; the node's log says why");
+        return new Answer.Failed(Errors.UNKNOWN_SERVER_ERROR, "the change failed; see the node's log");
     }
 }

@@ -191,7 +191,7 @@ public final class BoundedClients {
                     && size.position() >= Integer.BYTES) {
                 isChecked = true;
                 if (size.getInt(0) > MAX_RESPONSE_BYTES) {
-                    throw new IOException("the answer is not in Kafka's protocol");
+                    throw new IOException("the response is not in the Kafka protocol");
                 }
             }
             return result;

@@ -67,7 +67,7 @@ public record CopiedBatches(ByteBuffer batches, long endOffset) {
             BatchHeader header = BatchHeader.parse(fetched, at);
             if (header.magic() != BatchHeader.MAGIC) {
                 throw new IllegalArgumentException("the records from offset " + header.baseOffset()
-                        + " on have the format " + header.magic() + " of Kafka before 0.11");
+                        + " onward use format " + header.magic() + ", which predates Kafka 0.11");
             }
             if (header.sizeInBytes() > fetched.limit() - at) {
                 break;

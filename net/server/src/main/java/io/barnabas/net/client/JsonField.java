@@ -28,7 +28,8 @@ public record JsonField(FieldPath path, String value, Optional<BigDecimal> numbe
     public static JsonField of(String text) {
         int equals = text.indexOf('=');
         if (equals < 1) {
-            throw new IllegalArgumentException("'" + text + "' is no field with a value, such as city=Rome");
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a valid field filter; expected FIELD=VALUE, such as city=Rome");
         }
         if ("!<>".indexOf(text.charAt(equals - 1)) >= 0) {
             throw new IllegalArgumentException(

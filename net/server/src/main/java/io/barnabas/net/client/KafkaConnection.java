@@ -58,7 +58,7 @@ public final class KafkaConnection implements Closeable {
         this.client = BoundedClients.network(config, new ManualMetadataUpdater(List.of(node)), metrics, timeoutMs);
         try {
             if (!NetworkClientUtils.awaitReady(client, node, Time.SYSTEM, timeoutMs)) {
-                throw new IOException(node.host() + ":" + node.port() + " does not answer");
+                throw new IOException(node.host() + ":" + node.port() + " does not respond");
             }
         } catch (IOException | KafkaException e) {
             close();

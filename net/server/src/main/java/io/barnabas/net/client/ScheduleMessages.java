@@ -101,6 +101,6 @@ public final class ScheduleMessages {
                 .filter(partition -> partition.errorCode() != Errors.NONE.code())
                 .map(partition -> Errors.forCode(partition.errorCode()).exception(partition.errorMessage()))
                 .findFirst()
-                .orElseGet(() -> Errors.UNSUPPORTED_VERSION.exception("the cluster has no delayed delivery"));
+                .orElseGet(() -> Errors.UNSUPPORTED_VERSION.exception("the cluster does not support delayed delivery"));
     }
 }

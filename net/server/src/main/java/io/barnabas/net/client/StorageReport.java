@@ -127,8 +127,9 @@ public record StorageReport(SortedMap<Integer, StorageCondition> nodes, SortedMa
         Stream<Finding> ofBackup = backup().flatMap(Backup::failure).stream()
                 .map(failure -> new Finding(
                         Severity.WARNING,
-                        "The metadata backup fails: " + failure,
-                        "Until it works again, 'barnabas restore' has older topics, users and positions"));
+                        "The metadata backup is failing: " + failure,
+                        "Until it succeeds again, 'barnabas restore' restores outdated topics, users and"
+                                + " group offsets"));
         return Stream.concat(findingsOfPartitions().stream(), ofBackup)
                 .sorted(Comparator.comparing(Finding::severity))
                 .toList();
@@ -166,7 +167,7 @@ public record StorageReport(SortedMap<Integer, StorageCondition> nodes, SortedMa
         String text = headline(cause) + " for " + topic + ":" + shown.getKey().partition()
                 + (others == 0 ? "" : " and " + others + (others == 1 ? " more partition" : " more partitions"))
                 + ", led by " + (leaders.size() == 1 ? "node " : "nodes ") + String.join(", ", leaders)
-                + (refusing.isEmpty() ? "" : "; producers are refused in " + refusing.size())
+                + (refusing.isEmpty() ? "" : "; writes are rejected in " + refusing.size())
                 + ": " + status(shown).trouble().orElseThrow();
         boolean holdsUpReads = affected.stream()
                 .anyMatch(one -> !one.getValue().condition().knowsStart()
@@ -181,20 +182,21 @@ public record StorageReport(SortedMap<Integer, StorageCondition> nodes, SortedMa
 
     private static String headline(Cause cause) {
         return switch (cause) {
-            case STORE_FAILURE -> "The remote storage fails";
-            case MISSING_SEGMENTS, READ_FAILURE -> "Consumers of old records wait";
-            case OPEN_TRANSACTION, SLOW_UPLOADS, PAUSED, NONE -> "Uploads wait";
-            case ABANDONED_SEGMENTS -> "The remote storage has more than the log";
+            case STORE_FAILURE -> "Remote storage is failing";
+            case MISSING_SEGMENTS, READ_FAILURE -> "Reads of old records are delayed";
+            case OPEN_TRANSACTION, SLOW_UPLOADS, PAUSED, NONE -> "Uploads are delayed";
+            case ABANDONED_SEGMENTS -> "Remote storage has records that are missing from the log";
         };
     }
 
     private static String advice(Cause cause, String topic) {
         return switch (cause) {
             case STORE_FAILURE, READ_FAILURE ->
-                "Check the bucket or mount from the leaders. They keep trying, and records that are not uploaded stay on the disks";
-            case OPEN_TRANSACTION -> "'barnabas transaction hanging' names it";
+                "Check that the leaders can access the bucket or mount. They keep retrying, and records"
+                        + " stay on the disks until they are uploaded";
+            case OPEN_TRANSACTION -> "'barnabas transaction hanging' shows the transaction";
             case SLOW_UPLOADS -> "Check the network to the bucket, and watch the disks with 'barnabas node log-dirs'";
-            case PAUSED -> "'barnabas config unset topic:" + topic + " remote.log.copy.disable' resumes them";
+            case PAUSED -> "'barnabas config unset topic:" + topic + " remote.log.copy.disable' resumes the uploads";
             case MISSING_SEGMENTS, ABANDONED_SEGMENTS, NONE ->
                 "'barnabas partition describe " + topic + "' shows each partition";
         };

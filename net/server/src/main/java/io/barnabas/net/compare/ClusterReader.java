@@ -172,8 +172,7 @@ public record ClusterReader(ClusterAccess cluster, Admin admin) {
                 return Map.of();
             }
             throw cluster.failure(
-                    "cannot read the positions of group " + id + " at " + cluster.bootstrap() + ": "
-                            + Causes.message(e),
+                    "cannot read the offsets of group " + id + " at " + cluster.bootstrap() + ": " + Causes.message(e),
                     e.getCause());
         }
     }

@@ -44,7 +44,7 @@ public final class ConfiguredCluster implements ClusterAccess {
         } catch (ExecutionException e) {
             throw failure(describe(e), e);
         } catch (TimeoutException e) {
-            throw failure("no answer in time from " + bootstrap(), e);
+            throw failure("timed out waiting for a response from " + bootstrap(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure("interrupted", e);

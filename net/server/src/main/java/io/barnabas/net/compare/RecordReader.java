@@ -110,7 +110,7 @@ public final class RecordReader implements AutoCloseable {
                 if (before == null || before != position) {
                     progressNs = System.nanoTime();
                 } else if (isStalled) {
-                    failures.put(partition, "no committed records arrive from offset " + position + " on");
+                    failures.put(partition, "no committed records are returned from offset " + position + " onward");
                 }
                 if (failures.containsKey(partition) || position >= range.to()) {
                     unread.remove(partition);

@@ -48,7 +48,8 @@ public final class ClientMetricsConfigs {
     public static Optional<String> validationError(Map<String, String> changed) {
         return SUBSCRIPTION.validationError(
                 changed,
-                name -> "unknown client metrics config '" + name + "'; there are " + String.join(", ", all().keySet()));
+                name -> "unknown client metrics config '" + name + "'; expected one of "
+                        + String.join(", ", all().keySet()));
     }
 
     /** Whether a subscription applies to a client, which is given by its values for the names in {@code match}. */

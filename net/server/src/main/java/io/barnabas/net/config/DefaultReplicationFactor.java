@@ -34,7 +34,7 @@ public final class DefaultReplicationFactor {
         Optional<Integer> factor = setting.find(changed);
         if (factor.isPresent() && !image.has(FeatureLevels.Feature.DYNAMIC_REPLICATION_FACTOR)) {
             return Optional.of(
-                    setting.name() + " can change once all nodes run this release: run 'barnabas upgrade finish'");
+                    setting.name() + " can be changed once all nodes run this release: run 'barnabas upgrade finish'");
         }
         return factor.filter(replicas -> replicas > nodes(image))
                 .map(replicas -> setting.refused(

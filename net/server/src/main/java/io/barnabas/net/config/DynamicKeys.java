@@ -178,12 +178,12 @@ public final class DynamicKeys {
         }
         String plain = LISTENER_PREFIX.matcher(name).replaceFirst("");
         if (contains("listener.name.any." + plain)) {
-            return "setting '" + plain + "' changes for one listener of one node: set listener.name.NAME." + plain
-                    + ", with the name in small letters";
+            return "setting '" + plain + "' is changed per listener and node: set listener.name.NAME." + plain
+                    + ", with NAME in lower case";
         }
         if (NodeKeys.all().containsKey(plain) && !all().containsKey(plain)) {
             return "setting '" + plain
-                    + "' of a node is read when it starts: change its node.properties and restart it";
+                    + "' is read only when a node starts: change it in node.properties and restart the node";
         }
         String meant = Optional.ofNullable(TopicConfigs.all().get(name))
                 .flatMap(topic -> topic.nodeSettings().stream().findFirst())

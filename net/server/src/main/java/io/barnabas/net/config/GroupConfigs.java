@@ -190,8 +190,7 @@ public final class GroupConfigs {
             return own.find(changed)
                     .filter(value -> isMax ? value > bound : value < bound)
                     .map(value -> own.refused(
-                            value,
-                            "allowed is at " + (isMax ? "most " : "least ") + bound + " (" + limit.name() + ")"));
+                            value, "expected at " + (isMax ? "most " : "least ") + bound + " (" + limit.name() + ")"));
         }
     }
 

@@ -346,7 +346,7 @@ public final class NodeKeys {
         return MAX_CONNECTIONS_PER_IP.in(settings) == 0
                         && MAX_CONNECTIONS_PER_IP_OVERRIDES.in(settings).isEmpty()
                 ? Optional.of(MAX_CONNECTIONS_PER_IP.refused(
-                        0, "nobody could connect without " + MAX_CONNECTIONS_PER_IP_OVERRIDES.name()))
+                        0, "no client could connect without " + MAX_CONNECTIONS_PER_IP_OVERRIDES.name()))
                 : Optional.empty();
     }
 

@@ -74,12 +74,12 @@ public record Setting<T>(
         } catch (IllegalArgumentException e) {
             // The message says what is allowed.
         }
-        return Optional.of(refused(value, "allowed is " + type.allowed()));
+        return Optional.of(refused(value, "expected " + type.allowed()));
     }
 
     /** Returns the error message for a value, with the reason or what is allowed instead. */
     public String refused(Object value, String reason) {
-        return name + "=" + value + " is refused; " + reason;
+        return name + "=" + value + " is not valid; " + reason;
     }
 
     /** Converts hours and minutes to milliseconds, the unit of topics; leaves other values as they are. */

@@ -324,7 +324,7 @@ public final class TopicConfigs {
         return size.find(changed)
                 .filter(wanted -> wanted > limit)
                 .map(wanted -> size.name() + "=" + wanted + " is above " + limit
-                        + ", for which the nodes' buffers are made; raise " + MESSAGE_MAX_BYTES.name()
+                        + ", the limit that the nodes' buffers are sized for; raise " + MESSAGE_MAX_BYTES.name()
                         + " in every node.properties, restart the nodes, then set this");
     }
 
@@ -338,7 +338,7 @@ public final class TopicConfigs {
         return compaction.minLagMs() > compaction.maxLagMs()
                 ? Optional.of(MIN_COMPACTION_LAG_MS.name() + "=" + compaction.minLagMs() + " is above "
                         + MAX_COMPACTION_LAG_MS.name() + "=" + compaction.maxLagMs()
-                        + "; a record would have to be compacted before it may be")
+                        + "; the minimum lag cannot exceed the maximum lag")
                 : Optional.empty();
     }
 
@@ -357,7 +357,7 @@ public final class TopicConfigs {
         long limit = whole.in(overrides, node);
         return limit >= 0 && (kept == -1 || kept > limit)
                 ? Optional.of(local.name() + "=" + kept + " is above " + whole.name() + "=" + limit
-                        + ", which holds for the disks and the remote storage together")
+                        + ", which applies to local and remote storage together")
                 : Optional.empty();
     }
 

@@ -143,7 +143,7 @@ final class Scheduler {
                 fail(e);
             }
         } catch (InterruptedException e) {
-            LOG.debug("{}: the scheduler ends", name, e);
+            LOG.debug("{}: the scheduler is stopping", name, e);
         } finally {
             isStopped = true;
             watch.close();
@@ -154,7 +154,7 @@ final class Scheduler {
     /** Reports a failure for a while; {@link Schedulers} then begins again from the log. */
     private void fail(Exception failure) throws InterruptedException {
         if (isActive()) {
-            LOG.warn("{}: no records are delivered, and the index is built again in 5 s", name, failure);
+            LOG.warn("{}: delivery is paused; rebuilding the index in 5 s", name, failure);
             shared.broker()
                     .schedules()
                     .put(name, new ScheduleCondition(0, 0, delivered, 0, true, Causes.message(failure)));
@@ -177,7 +177,11 @@ final class Scheduler {
                 }
                 takeOver(log, schedule);
             }
-            LOG.info("{}: {} records wait; loaded in {} ms", name, schedule.waitingCount(), elapsedMs() - begunMs);
+            LOG.info(
+                    "{}: {} records are waiting; loaded in {} ms",
+                    name,
+                    schedule.waitingCount(),
+                    elapsedMs() - begunMs);
             isLoaded = true;
             publishedMs -= TICK_MS;
             Dispatcher dispatcher = new Dispatcher(schedule, Trimmer.Limits.DEFAULT);
@@ -237,7 +241,7 @@ final class Scheduler {
                 if (isFinal(refused)) {
                     throw new IOException(refused.message());
                 }
-                logError = name + " takes no records: " + refused.message();
+                logError = name + " rejects writes: " + refused.message();
                 publish(log, schedule);
                 pause(RETRY_MS);
             }
@@ -294,7 +298,7 @@ final class Scheduler {
         delivered += outcome.delivered().size();
         if (!outcome.refused().isEmpty()) {
             LOG.warn(
-                    "{}: the topic has refused {} records of partition {}, which stay scheduled: {}",
+                    "{}: the topic has rejected {} records of partition {}, which remain scheduled: {}",
                     name,
                     outcome.refused().size(),
                     outcome.writer().partition(),
@@ -316,7 +320,7 @@ final class Scheduler {
                                 name,
                                 refused.message());
                     } else if (outcome instanceof AppendOutcome.Refused refused) {
-                        logError = name + " takes no records: " + refused.message();
+                        logError = name + " rejects writes: " + refused.message();
                         inBackground(() -> {
                             Thread.sleep(RETRY_MS);
                             return () -> append(log, dispatcher, notes);
@@ -398,7 +402,7 @@ final class Scheduler {
                 ? "a transaction is open in " + name + " at offset " + log.position()
                 : !logError.isEmpty()
                         ? logError
-                        : target.error().orElse(isLoaded ? "" : "the leader loads the schedule");
+                        : target.error().orElse(isLoaded ? "" : "the leader is loading the schedule");
         shared.broker()
                 .schedules()
                 .put(

@@ -75,8 +75,8 @@ public final class Schedulers implements AutoCloseable {
     public CompletableFuture<Listing> list(UUID scheduleTopicId, byte @Nullable [] key, Place after, int limit) {
         Scheduler scheduler = running.get(scheduleTopicId);
         return scheduler == null
-                ? CompletableFuture.failedFuture(
-                        new IOException("node " + broker.nodeId() + " does not deliver the records of this topic now"))
+                ? CompletableFuture.failedFuture(new IOException(
+                        "node " + broker.nodeId() + " is not currently delivering the records of this topic"))
                 : scheduler.ask(schedule -> schedule.list(key, after, limit));
     }
 
@@ -167,7 +167,7 @@ public final class Schedulers implements AutoCloseable {
         wake.release();
         try {
             if (last != null && !last.join(Duration.ofSeconds(5))) {
-                LOG.warn("a scheduler still waits for another node");
+                LOG.warn("a scheduler is still waiting for another node");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

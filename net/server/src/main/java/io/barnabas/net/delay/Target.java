@@ -64,7 +64,7 @@ final class Target {
     Optional<String> error() {
         return errors.entrySet().stream()
                 .min(Map.Entry.comparingByKey())
-                .map(error -> "partition " + error.getKey() + " takes no records: " + error.getValue());
+                .map(error -> "partition " + error.getKey() + " rejects writes: " + error.getValue());
     }
 
     private interface Attempt<T> {
@@ -183,8 +183,9 @@ final class Target {
                 takeover.scanned(partition, isCompacted ? scanned.completeFrom() : from);
             } else {
                 LOG.warn(
-                        "{}-{}: the search for delivered records ends after 1 GiB, at offset {}; scheduled records that"
-                                + " were delivered behind it before the failover or restore are delivered again",
+                        "{}-{}: the search for delivered records stopped after 1 GiB, at offset {};"
+                                + " scheduled records that were delivered beyond that offset before the failover"
+                                + " or restore will be delivered again",
                         topic.name(),
                         partition,
                         scanned.to());

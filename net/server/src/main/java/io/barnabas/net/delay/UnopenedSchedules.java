@@ -47,7 +47,7 @@ final class UnopenedSchedules {
                 0,
                 0,
                 true,
-                name + " is still a copy; if nothing copies to it any more, open it with 'barnabas config unset topic:"
-                        + name + " follows'");
+                name + " is still a copy of another topic; if copying has ended, open it with 'barnabas config"
+                        + " unset topic:" + name + " follows'");
     }
 }

@@ -278,6 +278,6 @@ final class BatchScanner {
     }
 
     private static SearchStoppedException timeout() {
-        return new SearchStoppedException(Reason.TIMEOUT, "the search has reached its timeout");
+        return new SearchStoppedException(Reason.TIMEOUT, "the search timed out");
     }
 }

@@ -96,7 +96,7 @@ public final class FindMessages {
             throw new IllegalArgumentException(
                     e instanceof ValueInstantiationException && e.getCause() instanceof IllegalArgumentException invalid
                             ? invalid.getMessage()
-                            : "the search cannot be read; check that the command and the nodes are of the same release",
+                            : "cannot parse the search; check that the CLI and the nodes run the same release",
                     e);
         }
     }

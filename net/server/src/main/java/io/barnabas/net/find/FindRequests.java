@@ -95,14 +95,17 @@ public final class FindRequests {
                 .isPresent()) {
             return refused(
                     503,
-                    "topic '" + name + "' is being restored, and may lack its newest records until that has ended");
+                    "topic '" + name
+                            + "' is being restored, and its newest records may be missing until the restore finishes");
         }
         SortedMap<Integer, Long> positions = positions(request, topic);
         if (question.leaderPart() != null) {
             return searches.search(topic.id(), positions, request, question.leaderPart(), principal)
                     .thenApply(Answer::of);
         } else if (!merges.tryAcquire()) {
-            return refused(503, "node " + broker.nodeId() + " runs " + MAX_MERGES + " searches; try again later");
+            return refused(
+                    503,
+                    "node " + broker.nodeId() + " is already running " + MAX_MERGES + " searches; try again later");
         }
         return CompletableFuture.supplyAsync(
                         () -> coordinate(context, request, topic, positions), Thread::startVirtualThread)
@@ -136,7 +139,7 @@ public final class FindRequests {
             return Answer.refused(
                     e instanceof RegistryException refusal ? refusal.error().status() : 503,
                     "the schemas of " + topic.name() + "-key cannot be read: " + Causes.message(e)
-                            + "; the key format text needs none");
+                            + "; the key format 'text' does not need a schema");
         } catch (IllegalArgumentException e) {
             return Answer.refused(400, Causes.message(e));
         }
@@ -166,7 +169,7 @@ public final class FindRequests {
     private Findings ask(int leader, Map<Integer, Long> led, Visitor visitor, FindRequest request, LeaderPart part) {
         Optional<NodeInfo> node = broker.quorum().image().node(leader);
         if (node.isEmpty()) {
-            return Findings.failed(led, Reason.NO_LEADER, "there is no leader now");
+            return Findings.failed(led, Reason.NO_LEADER, "the partition currently has no leader");
         }
         ApiMessage question = FindMessages.request(new Question(request.at(Cursor.text(led)), part));
         Duration timeout = GRACE.plusMillis(request.options().timeoutMs());
@@ -181,10 +184,11 @@ public final class FindRequests {
             }
             return answer.findings() != null
                     ? answer.findings()
-                    : Findings.failed(led, Reason.NO_LEADER, "node " + leader + " refuses: " + answer.error());
+                    : Findings.failed(
+                            led, Reason.NO_LEADER, "node " + leader + " rejected the search: " + answer.error());
         } catch (CompletionException | IOException e) {
             return Findings.failed(
-                    led, Reason.NO_LEADER, "the leader, node " + leader + ", does not answer: " + Causes.message(e));
+                    led, Reason.NO_LEADER, "the leader, node " + leader + ", does not respond: " + Causes.message(e));
         }
     }
 }

@@ -63,8 +63,8 @@ final class LeaderSearches {
         try {
             return CompletableFuture.supplyAsync(() -> run(topicId, positions, request, part, scanner), threads);
         } catch (RejectedExecutionException e) {
-            return CompletableFuture.completedFuture(
-                    Findings.failed(positions, Reason.BUSY, "too many searches wait on node " + broker.nodeId()));
+            return CompletableFuture.completedFuture(Findings.failed(
+                    positions, Reason.BUSY, "too many searches are waiting on node " + broker.nodeId()));
         }
     }
 
@@ -76,7 +76,9 @@ final class LeaderSearches {
                     .filter(replica -> replica.leadership().local())
                     .map(replica -> new PartitionSearch(replica, request, part.keys(), scanner).run(at.getValue()))
                     .orElseGet(() -> Findings.failed(
-                            Map.ofEntries(at), Reason.NO_LEADER, "node " + broker.nodeId() + " does not lead now"));
+                            Map.ofEntries(at),
+                            Reason.NO_LEADER,
+                            "node " + broker.nodeId() + " is no longer the leader"));
             all = all.merge(found, request.options().limit());
         }
         return all;

@@ -169,7 +169,7 @@ final class PartitionSearch {
         } catch (ExecutionException e) {
             throw new SearchStoppedException(
                     replica.remoteStatus().isPresent() ? Reason.REMOTE_STORAGE : Reason.UNREADABLE,
-                    "the offset of the time cannot be found: " + Causes.message(e));
+                    "cannot find the offset for the given time: " + Causes.message(e));
         }
     }
 

@@ -51,7 +51,7 @@ final class BalancePage implements Page {
             return BalanceRequest.of(visit.number("plan", 0, 0, 1) == 1 ? Action.PLAN : Action.STATUS);
         }
         if (!visit.method().equals(HttpMethod.POST)) {
-            throw new RefusedException(405, "the balancer takes GET and POST");
+            throw new RefusedException(405, "the balancer accepts only GET and POST");
         }
         try {
             return BalanceMessages.parse(new String(visit.body(), StandardCharsets.UTF_8));

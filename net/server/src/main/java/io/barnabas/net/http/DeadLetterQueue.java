@@ -158,8 +158,8 @@ final class DeadLetterQueue {
                                     .text()
                                     .orElseThrow(() -> new RefusedException(
                                             409,
-                                            "the redriven dead letters are too scattered to remember them all; redrive"
-                                                    + " the others too, without a filter"))));
+                                            "the redriven dead letters are too scattered to track;"
+                                                    + " redrive the remaining dead letters too, without a filter"))));
         }
         var answer = (OffsetCommitResponseData) questions.askCoordinator(
                 visit,
@@ -175,7 +175,7 @@ final class DeadLetterQueue {
         if (error != Errors.NONE.code()) {
             throw new RefusedException(
                     409,
-                    "group " + memory() + ", which remembers the redriven dead letters, cannot be used: "
+                    "group " + memory() + ", which tracks the redriven dead letters, cannot be used: "
                             + Errors.forCode(error).message());
         }
     }

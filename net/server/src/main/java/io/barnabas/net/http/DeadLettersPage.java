@@ -58,7 +58,7 @@ final class DeadLettersPage implements Page {
     @Override
     public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
         String group =
-                visit.query("group").orElseThrow(() -> new RefusedException(400, "say of which group: ?group=NAME"));
+                visit.query("group").orElseThrow(() -> new RefusedException(400, "specify a group: ?group=NAME"));
         String text = visit.query("contains").orElse("");
         Optional<String> name = ShareSettings.of(broker, group).deadLetters();
         Optional<TopicInfo> topic = name.flatMap(broker.quorum().image()::topic);

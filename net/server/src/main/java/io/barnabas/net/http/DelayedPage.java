@@ -31,7 +31,8 @@ final class DelayedPage implements Page {
 
     @Override
     public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
-        String topic = visit.query("topic").orElseThrow(() -> new RefusedException(400, "name a topic: ?topic=NAME"));
+        String topic =
+                visit.query("topic").orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME"));
         if (!control.of(visit.principal(), visit.remote()).allowsTopic(Operation.DESCRIBE, topic)) {
             throw new RefusedException(403, visit.principal() + " may not describe topic " + topic);
         }
@@ -52,7 +53,7 @@ final class DelayedPage implements Page {
     private ScheduleMessages.Page ask(PageRequest visit, MetadataImage image, TopicInfo schedule)
             throws RefusedException, IOException, InterruptedException {
         NodeInfo leader = image.node(broker.leaderOf(schedule.id(), 0).leader())
-                .orElseThrow(() -> new RefusedException(503, "topic " + schedule.name() + " has no leader now"));
+                .orElseThrow(() -> new RefusedException(503, "topic " + schedule.name() + " currently has no leader"));
         try {
             return ScheduleMessages.page((DescribeProducersResponseData) new Questions(broker)
                     .ask(

@@ -75,9 +75,9 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         Throwable cause = request.decoderResult().cause();
         return switch (cause) {
             case null -> Optional.empty();
-            case TooLongHttpLineException e -> Optional.of(Reply.text(414, "the address is too long"));
+            case TooLongHttpLineException e -> Optional.of(Reply.text(414, "the URL is too long"));
             case TooLongHttpHeaderException e -> Optional.of(Reply.text(431, "the headers are too long"));
-            default -> Optional.of(Reply.text(400, "this is no request that can be read"));
+            default -> Optional.of(Reply.text(400, "the request is malformed"));
         };
     }
 
@@ -100,13 +100,13 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
         } catch (RefusedException e) {
             return refusal(uri, e.status(), Causes.message(e));
         } catch (IllegalArgumentException e) {
-            return refusal(uri, 400, "this is no request that can be read: " + e.getMessage());
+            return refusal(uri, 400, "the request is malformed: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return refusal(uri, 503, "the node is stopping");
         } catch (IOException | RuntimeException e) {
             LOG.warn("{} {} of {} failed", method, uri, remote, e);
-            return refusal(uri, 500, "this failed; the node's log says why");
+            return refusal(uri, 500, "the request failed; see the node's log");
         }
     }
 
@@ -156,9 +156,9 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             stream.writer().write(out);
             return true;
         } catch (IOException e) {
-            LOG.debug("a visitor left", e);
+            LOG.debug("an HTTP client disconnected", e);
         } catch (RuntimeException e) {
-            LOG.warn("an answer broke off", e);
+            LOG.warn("a response was interrupted", e);
         }
         channel.close();
         return false;
@@ -202,7 +202,7 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
             if (!channel.writeAndFlush(new DefaultHttpContent(piece))
                     .awaitUninterruptibly()
                     .isSuccess()) {
-                throw new IOException("the visitor has gone");
+                throw new IOException("the HTTP client has disconnected");
             }
         }
 

@@ -66,7 +66,7 @@ record FindPage(Broker broker, AccessControl control, SchemaRegistry schemas) im
         Optional<String> until = visit.query("until");
         try {
             return new FindRequest(
-                    visit.query("topic").orElseThrow(() -> new RefusedException(400, "say which topic: ?topic=NAME")),
+                    visit.query("topic").orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME")),
                     visit.query("key").orElse(null),
                     visit.query("keyFormat").map(KeyFormat::named).orElse(KeyFormat.AUTO),
                     visit.query().getOrDefault("header", List.of()).stream()

@@ -21,7 +21,7 @@ final class HealthPage implements Page {
             case "/health/live" -> Reply.text(200, "live");
             case "/health/ready" ->
                 obstacle.get().map(why -> Reply.text(503, why)).orElseGet(() -> Reply.text(200, "ready"));
-            default -> throw new RefusedException(404, "ask for /health, /health/live or /health/ready");
+            default -> throw new RefusedException(404, "expected /health, /health/live or /health/ready");
         };
     }
 }

@@ -36,7 +36,8 @@ final class KafkaPage implements Page {
     @Override
     public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
         if (!visit.method().equals(HttpMethod.POST)) {
-            throw new RefusedException(405, "POST a JSON object with what the request is to hold, {} for all defaults");
+            throw new RefusedException(
+                    405, "POST a JSON object with the fields of the request, or {} for all defaults");
         }
         ApiKeys key = key(visit.path().substring(PATH.length()));
         NodeInfo node = node(visit);
@@ -49,7 +50,7 @@ final class KafkaPage implements Page {
             request = read(key, version, visit);
         } catch (RefusedException | RuntimeException e) {
             throw new RefusedException(
-                    400, "this is no " + key + " request of version " + version + ": " + e.getMessage());
+                    400, "not a valid " + key + " request of version " + version + ": " + e.getMessage());
         }
         return Reply.json(MessageJson.write(new Questions(broker).ask(visit, node, version, request), version)
                 .toString());

@@ -32,7 +32,9 @@ final class KnownHosts {
         String name = plain(header.replaceFirst(":\\d*$", ""));
         if (!name.matches(ADDRESS) && !name.matches(PRIVATE) && !allowed.contains(name) && !isOfCluster(name)) {
             throw new RefusedException(
-                    403, "this node is not known as " + name + "; " + SETTING + " names more, or ask for its address");
+                    403,
+                    name + " is not a known host name of this node; add it to " + SETTING
+                            + ", or use the node's IP address");
         }
     }
 

@@ -54,7 +54,10 @@ final class LinksPage implements Page {
         if (request.action() == Action.FAIL_OVER
                 && !request.body(FailoverOrder.class).dryRun()
                 && answer.get(FailoverReport.class).outcome() == FailoverReport.Outcome.DRY_RUN) {
-            throw new RefusedException(409, "nothing was changed: the source answers, and that was not confirmed");
+            throw new RefusedException(
+                    409,
+                    "nothing was changed: the source still responds, and a failover from a running source was"
+                            + " not confirmed");
         }
         return Reply.json(answer.get(JsonNode.class).toString());
     }
@@ -65,12 +68,12 @@ final class LinksPage implements Page {
                     Action.STATUS, "", new LinkStatus.Query(visit.query("topic").orElse(null)));
         }
         if (!visit.method().equals(HttpMethod.POST)) {
-            throw new RefusedException(405, "links take GET and POST");
+            throw new RefusedException(405, "links accept only GET and POST");
         }
         Order order = order(visit);
         String name = order.name();
         if (name == null) {
-            throw new RefusedException(400, "the order names no link");
+            throw new RefusedException(400, "the request specifies no link");
         }
         if (order.dryRun() && !"failover".equals(order.action())) {
             throw new RefusedException(400, "only a failover has a dry run");
@@ -88,7 +91,7 @@ final class LinksPage implements Page {
             Order order = ReportJson.read(new String(visit.body(), StandardCharsets.UTF_8), Order.class);
             return order == null ? new Order(null, null, false, false) : order;
         } catch (JsonProcessingException e) {
-            throw new RefusedException(400, "the order cannot be read: " + e.getOriginalMessage());
+            throw new RefusedException(400, "cannot parse the request: " + e.getOriginalMessage());
         }
     }
 }

@@ -35,7 +35,7 @@ final class OtherNodes {
 
     Reply ask(PageRequest visit) throws RefusedException, InterruptedException {
         if (!visit.method().equals(HttpMethod.GET)) {
-            throw new RefusedException(405, "only GET requests are passed on to other nodes");
+            throw new RefusedException(405, "only GET requests are forwarded to other nodes");
         }
         int id = (int) visit.number(NODE, broker.nodeId(), Integer.MIN_VALUE, Integer.MAX_VALUE);
         NodeInfo node =
@@ -84,7 +84,7 @@ final class OtherNodes {
 
     static PageAnswer answer(Reply reply) throws IOException {
         if (!(reply instanceof Reply.Whole whole)) {
-            throw new IOException("the page comes piece by piece");
+            throw new IOException("the page is streamed");
         }
         return PageAnswer.newBuilder()
                 .setStatus(whole.status())

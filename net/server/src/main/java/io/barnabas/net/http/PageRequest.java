@@ -69,8 +69,8 @@ record PageRequest(
                 return object;
             }
         } catch (IOException | InvalidJsonException e) {
-            throw new RefusedException(400, "the body is no JSON: " + e.getMessage());
+            throw new RefusedException(400, "the body is not valid JSON: " + e.getMessage());
         }
-        throw new RefusedException(400, "the body is no JSON object");
+        throw new RefusedException(400, "the body is not a JSON object");
     }
 }

@@ -38,7 +38,7 @@ final class Questions {
         NodeInfo node = broker.quorum()
                 .image()
                 .node(broker.quorum().image().coordinator(group).nodeId())
-                .orElseThrow(() -> new RefusedException(503, "group " + group + " has no coordinator now"));
+                .orElseThrow(() -> new RefusedException(503, "group " + group + " currently has no coordinator"));
         return ask(visit, node, version, request);
     }
 
@@ -48,7 +48,7 @@ final class Questions {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof ApiException refusal
                     ? new RefusedException(409, Causes.message(refusal))
-                    : new RefusedException(503, "no answer: " + Causes.message(e));
+                    : new RefusedException(503, "no response: " + Causes.message(e));
         }
     }
 }

@@ -48,7 +48,7 @@ final class QueuePage implements Page {
     @Override
     public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
         String group =
-                visit.query("group").orElseThrow(() -> new RefusedException(400, "say which group: ?group=NAME"));
+                visit.query("group").orElseThrow(() -> new RefusedException(400, "specify a group: ?group=NAME"));
         var described = ((DescribeShareGroupOffsetsResponseData) questions.askCoordinator(
                         visit,
                         group,

@@ -65,7 +65,7 @@ final class RecordsPage implements Page {
         if (visit.method().equals(HttpMethod.POST)) {
             return send(visit);
         }
-        String name = visit.query("topic").orElseThrow(() -> new RefusedException(400, "say which topic: ?topic=NAME"));
+        String name = visit.query("topic").orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME"));
         Access access = control.of(visit.principal(), visit.remote());
         if (!access.allowsTopic(Operation.READ, name)) {
             throw new RefusedException(403, visit.principal() + " may not read topic '" + name + "'");
@@ -146,7 +146,7 @@ final class RecordsPage implements Page {
                 .toList();
         if (columns.size() > MOST_COLUMNS) {
             throw new RefusedException(
-                    400, "columns names " + columns.size() + " fields; the limit is " + MOST_COLUMNS);
+                    400, "columns lists " + columns.size() + " fields; the limit is " + MOST_COLUMNS);
         }
         return columns;
     }
@@ -170,7 +170,8 @@ final class RecordsPage implements Page {
                             all.end());
             };
         } catch (NumberFormatException e) {
-            throw new RefusedException(400, "from=" + from + " is none of newest, oldest, end, an offset and time:MS");
+            throw new RefusedException(
+                    400, "from=" + from + " is not valid; expected newest, oldest, end, an offset or time:MS");
         }
     }
 

@@ -96,7 +96,7 @@ final class RegistryPage implements Page {
                     .get();
         } catch (ExecutionException e) {
             throw RegistryError.FORWARDING_FAILED.because(
-                    "Node " + leader.id() + ", which leads _schemas, did not answer: " + Causes.message(e));
+                    "Node " + leader.id() + ", which leads _schemas, did not respond: " + Causes.message(e));
         }
         if (!answer.getType().equals(TYPE)) {
             throw RegistryError.STORE_FAILED.because(

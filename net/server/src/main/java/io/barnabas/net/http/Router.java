@@ -187,7 +187,7 @@ public final class Router implements Front {
         String origin = headers.get(HttpHeaderNames.ORIGIN);
         if (origin != null
                 && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(headers.get(HttpHeaderNames.HOST, ""))) {
-            throw new RefusedException(403, "a page of " + origin + " may not ask this node");
+            throw new RefusedException(403, "requests from the origin " + origin + " are not allowed");
         }
     }
 

@@ -47,7 +47,7 @@ final class SchemaChangesPage implements Page {
     private static SchemaId id(PageRequest visit, String name) throws RefusedException {
         long id = visit.number(name, -1);
         if (id < 0 || id > Integer.MAX_VALUE) {
-            throw new RefusedException(400, "say which schemas by their ids: ?from=ID&to=ID");
+            throw new RefusedException(400, "specify the schemas by their ids: ?from=ID&to=ID");
         }
         return new SchemaId.Numeric((int) id);
     }

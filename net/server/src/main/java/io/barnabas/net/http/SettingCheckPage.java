@@ -65,7 +65,8 @@ final class SettingCheckPage implements Page {
 
     private TopicInfo topic(PageRequest visit) throws RefusedException {
         String name = visit.query("topic")
-                .orElseThrow(() -> new RefusedException(400, "name the change: ?topic=NAME&setting=NAME&value=VALUE"));
+                .orElseThrow(
+                        () -> new RefusedException(400, "specify the change: ?topic=NAME&setting=NAME&value=VALUE"));
         if (!control.of(visit.principal(), visit.remote()).allowsTopic(Operation.DESCRIBE_CONFIGS, name)) {
             throw new RefusedException(
                     403, visit.principal() + " may not describe the settings of topic '" + name + "'");

@@ -58,7 +58,8 @@ final class TopicsPage implements Page {
             throw new RefusedException(404, "there is nothing at " + visit.path());
         }
         if (!visit.method().equals(HttpMethod.GET)) {
-            throw new RefusedException(405, "this takes GET; topics are changed by " + KafkaPage.PATH + "API");
+            throw new RefusedException(
+                    405, "only GET is accepted here; change topics through " + KafkaPage.PATH + "API");
         }
         MetadataImage image = broker.quorum().image();
         Selection wanted = selection(visit, image);

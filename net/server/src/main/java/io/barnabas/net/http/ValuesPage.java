@@ -22,7 +22,7 @@ final class ValuesPage implements Page {
         Optional<String> quota = visit.query("quota");
         if (Stream.of(setting, time, quota).filter(Optional::isPresent).count() != 1) {
             throw new RefusedException(
-                    400, "say what to convert: ?setting=NAME&text=VALUE, ?quota=NAME&text=VALUE or ?time=TEXT");
+                    400, "specify what to convert: ?setting=NAME&text=VALUE, ?quota=NAME&text=VALUE or ?time=TEXT");
         }
         String text = visit.query("text").orElse("");
         String value;
@@ -46,7 +46,7 @@ final class ValuesPage implements Page {
         try {
             return Math.max(0, TimeText.parse(text, Instant.now()));
         } catch (DateTimeException e) {
-            throw new RefusedException(400, "'" + text + "' is no time: " + e.getMessage());
+            throw new RefusedException(400, "'" + text + "' is not a valid time: " + e.getMessage());
         }
     }
 }

@@ -71,7 +71,7 @@ final class ChangeLog {
                 context.remote().getAddress().getHostAddress(),
                 key,
                 withoutSecrets(MessageJson.write(request, context.apiVersion())),
-                refusals.isEmpty() ? "" : ", refused: " + String.join(", ", refusals));
+                refusals.isEmpty() ? "" : ", rejected: " + String.join(", ", refusals));
     }
 
     /** Replaces salted passwords, the HMACs of tokens, and the values of settings whose names say that they are secret. */

@@ -170,7 +170,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         CompletionStage<? extends ApiMessage> answer;
         try {
             if (!login.admits(request.api().key())) {
-                throw new DropConnectionException("the client had not logged in, or its session was over");
+                throw new DropConnectionException("the client had not authenticated, or its session had expired");
             }
             if (!isUsed && login.isKnown()) {
                 isUsed = true;
@@ -420,9 +420,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext channel, Throwable cause) {
         if (cause instanceof RefusedFrameException) {
-            refused("frames that are refused", channel, Causes.message(cause));
+            refused("rejected frames", channel, Causes.message(cause));
         } else if (cause.getCause() instanceof SSLException wrong) {
-            refused("connections without the right TLS", channel, Causes.message(wrong));
+            refused("connections with a failed TLS handshake", channel, Causes.message(wrong));
         } else if (cause instanceof IOException) {
             LOG.debug("connection from {} broke", channel.channel().remoteAddress(), cause);
         } else {

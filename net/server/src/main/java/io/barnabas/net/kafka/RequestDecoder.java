@@ -71,7 +71,7 @@ final class RequestDecoder {
         short version = buffer.getShort(2);
         Optional<Api<?, ?>> api = apis.find(key);
         if (api.isEmpty()) {
-            throw new BadRequestException("API key " + key + " (version " + version + ") is not served", null);
+            throw new BadRequestException("API key " + key + " (version " + version + ") is not supported", null);
         }
         try {
             return decode(api.get(), version, frame, buffer);
@@ -101,7 +101,7 @@ final class RequestDecoder {
         boolean isListOffsetsV0 = ListOffsetsV0.is(api.key().id, version);
         if (!api.serves(version) && !unknownApiVersions && !isListOffsetsV0) {
             throw new BadRequestException(
-                    api.key() + " version " + version + " is not served, only " + api.minVersion() + " to "
+                    api.key() + " version " + version + " is not supported; expected " + api.minVersion() + " to "
                             + api.maxVersion(),
                     null);
         }

@@ -96,9 +96,9 @@ final class HealthMetrics {
                     .thenAccept(verdict -> last = Optional.of(verdict))
                     .get(TIMEOUT_S, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            LOG.debug("the metrics have the health verdict of the last scrape: a new one takes too long");
+            LOG.debug("the health check takes too long, so the metrics repeat the verdict of the last scrape");
         } catch (ExecutionException e) {
-            LOG.warn("the health verdict is missing in the metrics: {}", e.toString());
+            LOG.warn("the health verdict is missing from the metrics: {}", e.toString());
             last = Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -368,7 +368,7 @@ public final class NodeMetrics implements MultiCollector {
             Thread.currentThread().interrupt();
             return;
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("the groups are missing in the metrics: {}", e.toString());
+            LOG.warn("the groups are missing from the metrics: {}", e.toString());
             return;
         }
         String group = "consumergroup";

@@ -59,8 +59,8 @@ record FetchedBatches(ByteBuffer bytes, int count, int lastEpoch, OptionalLong f
 
     private static String unreadable(BatchHeader header, long offset) {
         return header.magic() == 0 || header.magic() == 1
-                ? "the records from offset " + header.baseOffset() + " on have the format " + header.magic()
-                        + " of Kafka before 0.11"
+                ? "the records from offset " + header.baseOffset() + " onward use format " + header.magic()
+                        + ", which predates Kafka 0.11"
                 : "the batch at offset " + offset + " is damaged in the other cluster: its checksum does not match";
     }
 

@@ -119,8 +119,8 @@ final class BatchLoader {
     synchronized void add(TimeSearch search) {
         if (hasEnded || searches.size() >= MAX_TIME_SEARCHES) {
             search.result()
-                    .completeExceptionally(
-                            new IllegalStateException("too many searches by time wait, or the node stops"));
+                    .completeExceptionally(new IllegalStateException(
+                            "too many searches by time are waiting, or the node is stopping"));
         } else {
             searches.add(search);
             work.release();
@@ -182,7 +182,10 @@ final class BatchLoader {
         } catch (RuntimeException e) {
             asked.forEach(search -> search.result().completeExceptionally(e));
             if (goesOn()) {
-                LOG.warn("{} cannot be read now, and its readers wait: {}", OffsetsTopic.NAME, Causes.message(e));
+                LOG.warn(
+                        "{} cannot be read at the moment, so its readers are waiting: {}",
+                        OffsetsTopic.NAME,
+                        Causes.message(e));
                 TimeUnit.NANOSECONDS.sleep(PAUSE_AFTER_FAILURE.toNanos());
                 work.release();
             }

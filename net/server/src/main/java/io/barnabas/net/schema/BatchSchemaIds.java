@@ -129,7 +129,7 @@ final class BatchSchemaIds implements RecordValidator {
                     "its " + policy.side() + " has no schema id, neither in its first bytes nor in the header "
                             + side.header));
         } else if (uses.size() > MAX_IDS) {
-            faults.add(new BatchCheck.RecordFault(index, "a batch may name " + MAX_IDS + " schemas"));
+            faults.add(new BatchCheck.RecordFault(index, "a batch may refer to at most " + MAX_IDS + " schemas"));
         } else if (!id.get().equals(side.last)) {
             side.last = id.get();
             uses.putIfAbsent(new SchemaValidation.Use(policy, id.get()), index);

@@ -104,7 +104,7 @@ public final class SchemaRegistry {
         @Override
         public Optional<String> overflow(RegistryImage image) {
             return image.bytes() > 2 * MAX_BYTES
-                    ? Optional.of(TOPIC.name() + " holds more than a quarter of the node's heap; give the node more")
+                    ? Optional.of(TOPIC.name() + " needs more than a quarter of the node's heap; increase the heap")
                     : Optional.empty();
         }
     }
@@ -151,7 +151,7 @@ public final class SchemaRegistry {
      */
     public Outcome attempt(RegistryApi.Request request, boolean isLast) throws InterruptedException {
         if (request.body().size() > MAX_REQUEST_BYTES) {
-            throw RegistryError.TOO_LARGE.because("A request may have " + MAX_REQUEST_BYTES + " bytes.");
+            throw RegistryError.TOO_LARGE.because("A request may have at most " + MAX_REQUEST_BYTES + " bytes.");
         }
         TopicView.Snapshot<RegistryImage> read;
         try {
@@ -172,7 +172,8 @@ public final class SchemaRegistry {
                 : new Outcome.Elsewhere(broker.quorum()
                         .image()
                         .node(leader)
-                        .orElseThrow(() -> RegistryError.NO_LEADER.because(TOPIC.name() + " has no leader now.")));
+                        .orElseThrow(
+                                () -> RegistryError.NO_LEADER.because(TOPIC.name() + " currently has no leader.")));
     }
 
     /** Answers without a leader when the request finds what it asks for. "Not found" could be wrong, and clients keep it. */
@@ -258,7 +259,8 @@ public final class SchemaRegistry {
             if (response.after().bytes() > Math.max(MAX_BYTES, before.state().bytes())
                     && !request.method().equals("DELETE")) {
                 throw RegistryError.TOO_LARGE.because(
-                        "The schemas fill an eighth of the node's heap. Delete some for good, or give the nodes more.");
+                        "The schemas fill an eighth of the node's heap. Delete some schemas permanently,"
+                                + " or increase the heap of the nodes.");
             }
             if (!response.changes().isEmpty()) {
                 append(before, response.changes());

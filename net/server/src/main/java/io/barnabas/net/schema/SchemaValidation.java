@@ -150,7 +150,7 @@ public final class SchemaValidation {
         BatchCheck.RecordFault first = faults.getFirst();
         return new AppendOutcome.Refused(
                 AppendRefusal.INVALID_BATCH,
-                "schema validation refused record " + first.index() + " of the batch: " + first.message(),
+                "schema validation rejected record " + first.index() + " of the batch: " + first.message(),
                 List.copyOf(faults));
     }
 }

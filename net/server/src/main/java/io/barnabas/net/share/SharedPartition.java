@@ -429,7 +429,7 @@ public final class SharedPartition {
                 }
             }
         } else {
-            LOG.warn("dead letters of {} cannot be written; next try in {} s: {}", place, REBURY_S, error.toString());
+            LOG.warn("dead letters of {} cannot be written; retrying in {} s: {}", place, REBURY_S, error.toString());
             CompletableFuture.delayedExecutor(REBURY_S, TimeUnit.SECONDS).execute(() -> {
                 synchronized (this) {
                     burying = false;

@@ -66,13 +66,13 @@ public final class ClientReports {
             }
             if (values.getOrDefault("consumer.fetch.manager.fetch.throttle.time.avg", 0.0) > 0
                     || values.getOrDefault("producer.produce.throttle.time.avg", 0.0) > 0) {
-                return Optional.of("is held back by its quota");
+                return Optional.of("is throttled by its quota");
             }
             if (values.getOrDefault("producer.record.error.rate", 0.0) > 0) {
-                return Optional.of("gives up records");
+                return Optional.of("fails to send records");
             }
             if (values.getOrDefault("producer.record.retry.rate", 0.0) > 0) {
-                return Optional.of("sends records again");
+                return Optional.of("retries sending records");
             }
             double batch = values.getOrDefault("producer.batch.size.avg", 0.0);
             double rate = values.getOrDefault("producer.record.send.rate", 0.0);

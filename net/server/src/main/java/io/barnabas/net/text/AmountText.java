@@ -82,7 +82,8 @@ public final class AmountText {
     private static BigDecimal bytes(String text, String size) {
         Matcher parts = BYTES.matcher(size);
         if (!parts.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no amount such as 1000000, 1MB or 512KiB");
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a valid amount; expected a value such as 1000000, 1MB or 512KiB");
         }
         if (parts.group(2) == null) {
             return number(parts.group(1));

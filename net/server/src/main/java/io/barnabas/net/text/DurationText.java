@@ -54,7 +54,7 @@ public final class DurationText {
 
     private static IllegalArgumentException invalid(String text, String reason) {
         return new IllegalArgumentException(
-                "'" + text + "' is no length of time such as 30s, 5m, 2h, 7d or PT1H30M" + reason);
+                "'" + text + "' is not a valid duration such as 30s, 5m, 2h, 7d or PT1H30M" + reason);
     }
 
     private static Duration sum(String text, List<MatchResult> parts) {

@@ -41,8 +41,9 @@ public final class PropertiesText {
             properties.load(new StringReader(text));
         } catch (IllegalArgumentException e) {
             throw new IOException(
-                    "line " + brokenLine(text) + " has a \\u without four hexadecimal digits: write a backslash twice,"
-                            + " as in C:\\\\users",
+                    "line " + brokenLine(text)
+                            + " has a \\u without four hexadecimal digits: write a literal backslash as two"
+                            + " backslashes, as in C:\\\\users",
                     e);
         }
         return properties;

@@ -61,7 +61,7 @@ public final class SettingText {
         try {
             return Long.toString(bytes.longValueExact());
         } catch (ArithmeticException e) {
-            throw new IllegalArgumentException("'" + value + "' is no whole number of bytes that fits", e);
+            throw new IllegalArgumentException("'" + value + "' is not a whole number of bytes, or is too large", e);
         }
     }
 }

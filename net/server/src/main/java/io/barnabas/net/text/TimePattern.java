@@ -66,7 +66,7 @@ public final class TimePattern {
     public static TimePattern of(String pattern, Locale locale) {
         if (pattern.matches(".*%[A-Za-z].*")) {
             throw new IllegalArgumentException(
-                    "expected a pattern of Java such as 'yyyy-MM-dd HH:mm:ss', not of strftime");
+                    "expected a Java pattern such as 'yyyy-MM-dd HH:mm:ss', not a strftime pattern");
         }
         TimePattern parsed = new TimePattern(pattern, locale);
         refuse(parsed.has("[YwW]"), "Y, w and W count weeks, which differ between countries; the year is yyyy");
@@ -140,7 +140,7 @@ public final class TimePattern {
         LocalDate date = resolved.query(TemporalQueries.localDate());
         LocalTime clock = resolved.query(TemporalQueries.localTime());
         if (date == null) {
-            throw new DateTimeException("'" + pattern + "' lacks the year, the month or the day");
+            throw new DateTimeException("'" + pattern + "' is missing the year, the month or the day");
         }
         if (clock == null && hasTimeField(written)) {
             throw new DateTimeException("'" + pattern + "' gives only a part of the time of day");

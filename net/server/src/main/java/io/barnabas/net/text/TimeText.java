@@ -82,7 +82,7 @@ public final class TimeText {
             return written(date.group(1) + clock + (date.group(3) == null ? "" : "." + date.group(3)), Instant.EPOCH);
         }
         if (MINUTE_DIGITS.matcher(digits).matches()) {
-            throw new DateTimeException("it can be a date without seconds, or milliseconds of 1976");
+            throw new DateTimeException("it could be a date without seconds, or a time in 1976 in milliseconds");
         }
         BigDecimal count = new BigDecimal(digits);
         if (count.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {

@@ -34,7 +34,7 @@ public final class UserText {
             throw new IOException(
                     charset.equals(StandardCharsets.UTF_8)
                             ? "line " + firstWrongLine(bytes) + " is not UTF-8: save the file in that encoding"
-                            : "it begins as " + charset + " text and is none",
+                            : "it starts with a byte order mark for " + charset + ", but is not valid in that encoding",
                     e);
         }
     }

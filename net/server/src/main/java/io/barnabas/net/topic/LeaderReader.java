@@ -119,7 +119,7 @@ record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration time
     }
 
     private IOException waiting(String what, Optional<RemoteCondition> remote) {
-        return new IOException(topic.name() + "-" + partition + ": " + what + " waits for the remote storage"
+        return new IOException(topic.name() + "-" + partition + ": " + what + " is waiting for remote storage"
                 + remote.flatMap(RemoteCondition::readTrouble)
                         .map(cause -> ": " + cause)
                         .orElse(""));
@@ -166,11 +166,11 @@ record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration time
         NodeInfo node = broker.quorum()
                 .image()
                 .node(leader)
-                .orElseThrow(() -> new IOException(topic.name() + "-" + partition + " has no leader now"));
+                .orElseThrow(() -> new IOException(topic.name() + "-" + partition + " currently has no leader"));
         try {
             return broker.peers().ask(node, version, request, timeout).join();
         } catch (CompletionException e) {
-            throw new IOException("node " + leader + " gives no answer: " + Causes.message(e), e);
+            throw new IOException("node " + leader + " does not respond: " + Causes.message(e), e);
         }
     }
 

@@ -43,7 +43,7 @@ public final class RecordWriter {
                 .node(broker.leaderOf(topic.id(), partition).leader());
         if (leader.isEmpty()) {
             return CompletableFuture.failedFuture(
-                    new LeaderNotAvailableException(topic.name() + "-" + partition + " has no leader now"));
+                    new LeaderNotAvailableException(topic.name() + "-" + partition + " currently has no leader"));
         }
         ProduceRequestData request =
                 new ProduceRequestData().setAcks((short) -1).setTimeoutMs((int) TIMEOUT.toMillis());

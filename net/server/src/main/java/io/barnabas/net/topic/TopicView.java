@@ -324,7 +324,7 @@ public final class TopicView<S> {
                     .get(APPEND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             return new AppendOutcome.Refused(
-                    AppendRefusal.TIMED_OUT, "no majority of " + topic.name() + " answered in time");
+                    AppendRefusal.TIMED_OUT, "no majority of the replicas of " + topic.name() + " responded in time");
         }
     }
 }

@@ -72,10 +72,10 @@ public final class CoordinatorClient {
         return nodes.ask(coordinator, node.get().partitionAddress(), question, TIMEOUT)
                 .thenCompose(answer -> settled(request, answer))
                 .exceptionally(error -> {
-                    LOG.debug("node {} did not answer about a transaction", coordinator, error);
+                    LOG.debug("node {} did not respond to a transaction request", coordinator, error);
                     return new TransactionResponse.Failed(
                             GroupError.COORDINATOR_NOT_AVAILABLE,
-                            "node " + coordinator + ", which coordinates the transaction, does not answer");
+                            "node " + coordinator + ", which coordinates the transaction, does not respond");
                 });
     }
 

@@ -217,7 +217,7 @@ public final class MarkerWriter implements TransactionMarkers {
         try {
             timer.schedule(task, afterMs, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("this node stops; the next coordinator writes the markers", e);
+            LOG.debug("this node is stopping; the next coordinator writes the markers", e);
         }
     }
 

@@ -75,7 +75,7 @@ final class PeerRpcCodec {
                                 .toList(),
                         offsets.getAddsGroup());
             }
-            case QUESTION_NOT_SET -> throw new IllegalArgumentException("a question that this node does not know");
+            case QUESTION_NOT_SET -> throw new IllegalArgumentException("a request that this node does not support");
         };
     }
 

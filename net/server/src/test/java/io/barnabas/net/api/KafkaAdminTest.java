@@ -244,7 +244,7 @@ class KafkaAdminTest {
                         .all()
                         .get())
                 .hasCauseInstanceOf(InvalidUpdateVersionException.class)
-                .hasMessageContaining("knows levels 1 to " + FeatureLevels.NEWEST);
+                .hasMessageContaining("supports levels 1 to " + FeatureLevels.NEWEST);
 
         TopicPartition partition = new TopicPartition("orders", 0);
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
@@ -277,7 +277,7 @@ class KafkaAdminTest {
                         .get())
                 .hasCauseInstanceOf(DuplicateVoterException.class);
         assertThatThrownBy(() -> admin.unregisterBroker(2).all().get())
-                .hasMessageContaining("votes in the metadata quorum");
+                .hasMessageContaining("is a voter of the metadata quorum");
         admin.removeRaftVoter(2, Uuid.ZERO_UUID).all().get();
         assertThatThrownBy(() -> admin.removeRaftVoter(2, Uuid.ZERO_UUID).all().get())
                 .hasCauseInstanceOf(VoterNotFoundException.class);

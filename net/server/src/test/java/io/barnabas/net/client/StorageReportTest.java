@@ -60,8 +60,8 @@ class StorageReportTest {
 
         assertThat(report.findings())
                 .extracting(Finding::text)
-                .containsExactly(
-                        "The remote storage fails for orders:0 and 999 more partitions, led by nodes 1, 3: object 0: access denied.");
+                .containsExactly("Remote storage is failing for orders:0 and 999 more partitions, led by nodes 1,"
+                        + " 3: object 0: access denied.");
         assertThat(report.totals()).isEqualTo(new StorageReport.Totals(1_000, 0, 1_000, 3_000, 5_000, 7_000, 8));
         assertThat(report.requests(Method.GET)).isEqualTo(new Requests(8, 10, 12));
     }
@@ -80,8 +80,8 @@ class StorageReportTest {
         assertThat(findings)
                 .extracting(Finding::severity)
                 .containsExactly(Severity.ERROR, Severity.WARNING, Severity.NOTE);
-        assertThat(findings.getFirst().text()).contains("orders:2", "producers are refused in 1: takes no records");
-        assertThat(findings.get(1).text()).isEqualTo("The metadata backup fails: denied.");
+        assertThat(findings.getFirst().text()).contains("orders:2", "writes are rejected in 1: takes no records");
+        assertThat(findings.get(1).text()).isEqualTo("The metadata backup is failing: denied.");
     }
 
     private static StorageCondition node(Optional<Backup> backup) {

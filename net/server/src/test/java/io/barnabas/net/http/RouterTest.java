@@ -216,7 +216,7 @@ class RouterTest {
                     .hasSize(12);
             assertThat(get(site, "/api/v1/records?topic=missing").statusCode()).isEqualTo(404);
             assertThat(get(site, "/api/v1/records?topic=orders&from=tomorrow").body())
-                    .contains("none of newest");
+                    .contains("not valid; expected newest");
         }
     }
 

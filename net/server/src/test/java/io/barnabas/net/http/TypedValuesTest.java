@@ -95,7 +95,7 @@ class TypedValuesTest {
         assertThat(ask(values, "/?quota=producer_byte_rate&text=1MB/s", "")).isEqualTo("{\"value\":\"1048576\"}");
         assertThat(ask(values, "/?quota=request_percentage&text=12.5%25", "")).isEqualTo("{\"value\":\"12.5\"}");
         assertRefused(values, "/?quota=request_percentage&text=1MB", "", "1MB");
-        assertRefused(values, "/?quota=request_percentage&time=now", "", "say what to convert");
+        assertRefused(values, "/?quota=request_percentage&time=now", "", "specify what to convert");
     }
 
     @Test
@@ -125,7 +125,7 @@ class TypedValuesTest {
                     records,
                     "/",
                     "{\"topic\":\"orders\",\"value\":\"v\",\"partition\":" + partition + "}",
-                    "no whole number");
+                    "not a whole number");
         }
         assertRefused(records, "/", "{\"topic\":\"orders\",\"value\":\"cut \\ud83d\"}", "surrogate");
         assertRefused(records, "/", "{\"topic\":\"orders\",\"value\":\"a\",\"value\":\"b\"}", "twice");
@@ -134,8 +134,8 @@ class TypedValuesTest {
         assertThat(ask(records, "/?topic=orders", "")).doesNotContain("offset");
 
         Page kafka = new KafkaPage(broker);
-        assertRefused(kafka, KafkaPage.PATH + "METADATA?version=65537", "{}", "no whole number");
-        assertRefused(kafka, KafkaPage.PATH + "METADATA?node=4294967297", "{}", "no whole number");
+        assertRefused(kafka, KafkaPage.PATH + "METADATA?version=65537", "{}", "not a whole number");
+        assertRefused(kafka, KafkaPage.PATH + "METADATA?node=4294967297", "{}", "not a whole number");
         assertRefused(
                 kafka, KafkaPage.PATH + "DELETE_GROUPS?version=2", "{\"groupsNames\":[\"\\ud83d\"]}", "surrogate");
     }

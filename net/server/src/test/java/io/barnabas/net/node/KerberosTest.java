@@ -249,7 +249,7 @@ class KerberosTest {
         refuses(JAAS, entry("missing", "kafka/" + host), "cannot read the keytab");
         refuses(JAAS, entry("anna", "kafka/" + host), "has no key of kafka/");
         refuses("listener.name.second.gssapi.sasl.jaas.config", entry("other", "*"), "differ");
-        refuses(RULES, "RULE:anna", "allowed is DEFAULT or");
+        refuses(RULES, "RULE:anna", "expected DEFAULT or");
     }
 
     private static void refuses(String key, String value, String cause) {

@@ -49,7 +49,7 @@ class QuorumPeersTest {
     @Test
     void aNodeThatOtherMachinesReachListensFirst() throws Exception {
         try (QuorumPeers peers = open("node1.invalid", false)) {
-            assertThat(peers.obstacleToFounding().orElseThrow()).contains("listens");
+            assertThat(peers.obstacleToFounding().orElseThrow()).contains("is listening");
         }
     }
 

@@ -54,7 +54,7 @@ class QuorumVotersTest {
                 nodes.stop(1);
                 admin.unregisterBroker(1).all().get();
                 assertThatThrownBy(() -> admin.unregisterBroker(2).all().get())
-                        .hasMessageContaining("votes in the metadata quorum");
+                        .hasMessageContaining("is a voter of the metadata quorum");
 
                 // Of three voters two are left, and one of them is not in anybody's quorum.voters.
                 nodes.stop(2);

@@ -225,7 +225,8 @@ class SchemaRegistryClusterTest {
                 assertThat(producer.send(record(topic, partition, null)).get().offset())
                         .isEqualTo(2);
             }
-            assertRefused(producer, record(topic, 1, prefixed(foreign)), "no version of subject '" + topic + "-value'");
+            assertRefused(
+                    producer, record(topic, 1, prefixed(foreign)), "not a version of subject '" + topic + "-value'");
             assertRefused(
                     producer, record(topic, 2, "{}".getBytes(StandardCharsets.UTF_8)), "its value has no schema id");
             assertRefused(

@@ -117,7 +117,7 @@ class SiteOfThreeNodesTest {
                                 "{\"resources\":[{\"resourceType\":2,\"resourceName\":\"made\"}]}")
                         .body())
                 .contains("retention.ms", "12345");
-        assertThat(post("/api/v1/kafka/METADATA", "[]").body()).contains("no JSON object");
+        assertThat(post("/api/v1/kafka/METADATA", "[]").body()).contains("not a JSON object");
     }
 
     @Test

@@ -42,17 +42,17 @@ class SettingTextTest {
             retention.ms        | 1M15d            | minutes or months
             retention.ms        | 1 month          | write days
             retention.ms        | 1y               | write days
-            retention.ms        | P1M              | no length of time
-            retention.ms        | 1,5h             | no length of time
-            retention.ms        | 1h30             | no length of time
+            retention.ms        | P1M              | not a valid duration
+            retention.ms        | 1,5h             | not a valid duration
+            retention.ms        | 1h30             | not a valid duration
             retention.ms        | 1.000ms          | ambiguous
             retention.ms        | PT0.0001S        | whole number of milliseconds
             retention.ms        | 999999999999999d | too long
             retention.ms        | P999999999999D   | too long
             log.retention.hours | 90m              | whole number of hours
-            retention.bytes     | 50%              | no amount
+            retention.bytes     | 50%              | not a valid amount
             retention.bytes     | 500.000          | ambiguous
-            retention.bytes     | 9000PB           | that fits
+            retention.bytes     | 9000PB           | or is too large
             """)
     void aValueThatCannotBeStoredAsWrittenIsRefused(String name, String typed, String reason) {
         assertThatThrownBy(() -> SettingText.stored(name, typed))

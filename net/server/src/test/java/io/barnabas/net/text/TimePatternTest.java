@@ -51,7 +51,7 @@ class TimePatternTest {
             dd.MM.yyyy HH:mm        | 31.04.2026 24:00                      | only 30 days
             dd.MM.yyyy HH:mm        | 2026-01-02 10:00                      | does not match
             dd.MM.yy HH:mm          | 02.01.99 10:00                        | 1999 or 2099
-            dd.MM. HH:mm            | 02.01. 10:00                          | lacks the year
+            dd.MM. HH:mm            | 02.01. 10:00                          | is missing the year
             yyyy-MM-dd mm:ss        | 2026-01-02 10:00                      | part of the time
             yyyy-MM-dd HH:mm VV     | 2026-03-29 02:30 Europe/Berlin        | does not exist
             yyyy-MM-dd HH:mm VV     | 2026-10-25 02:30 Europe/Berlin        | occurs twice

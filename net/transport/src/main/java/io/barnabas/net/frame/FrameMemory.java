@@ -134,7 +134,7 @@ public final class FrameMemory {
         @Override
         public void giveUp(String reason) {
             channel.pipeline()
-                    .fireExceptionCaught(new RefusedFrameException("a response is not sent completely: " + reason));
+                    .fireExceptionCaught(new RefusedFrameException("a response was not sent completely: " + reason));
         }
     }
 
@@ -154,9 +154,9 @@ public final class FrameMemory {
         for (Unfinished holder : unfinished) {
             long heldNanos = nowNanos - holder.sinceNanos();
             if (holder.lane() == lane && isStalled(heldNanos, holder.bytesDone())) {
-                holder.giveUp(
-                        "others wait for the memory that it holds, and in " + TimeUnit.NANOSECONDS.toMillis(heldNanos)
-                                + " ms only " + holder.bytesDone() + " bytes were transferred");
+                holder.giveUp("other connections are waiting for its memory, and in "
+                        + TimeUnit.NANOSECONDS.toMillis(heldNanos) + " ms only " + holder.bytesDone()
+                        + " bytes were transferred");
             }
         }
     }

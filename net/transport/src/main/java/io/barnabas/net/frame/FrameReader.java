@@ -152,7 +152,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
             return true;
         }
         if (length < 1 || length > limit) {
-            throw new RefusedFrameException("a frame of " + length + " bytes where 1 to " + limit + " are allowed");
+            throw new RefusedFrameException("a frame has " + length + " bytes; expected 1 to " + limit);
         }
         MemoryShare lane = memory.laneFor(length);
         if (lane.tryTake(length)) {
@@ -308,7 +308,7 @@ public final class FrameReader extends ChannelInboundHandlerAdapter {
             onEventLoop(
                     () -> {
                         if (frame == this) {
-                            refuse(new RefusedFrameException("a frame of " + size + " bytes is given up: " + reason));
+                            refuse(new RefusedFrameException("a frame of " + size + " bytes is discarded: " + reason));
                         }
                     },
                     () -> {});

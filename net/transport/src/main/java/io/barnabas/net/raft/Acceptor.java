@@ -123,7 +123,7 @@ final class Acceptor {
                 "connections of " + who + " to the Raft server of "
                         + transport.config().kind(),
                 remote,
-                who + " at " + remote + " is refused by the Raft server of "
+                who + " at " + remote + " was rejected by the Raft server of "
                         + transport.config().kind() + ": " + reason);
     }
 

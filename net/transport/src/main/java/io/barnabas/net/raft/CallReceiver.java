@@ -59,7 +59,10 @@ final class CallReceiver {
         if (known.isEmpty()) {
             frame.handled();
             PassedOver.tell(channel, "calls of kind " + code);
-            fail(channel, id, new UnsupportedOperationException("this node's release does not know the call " + code));
+            fail(
+                    channel,
+                    id,
+                    new UnsupportedOperationException("this node's release does not support the call " + code));
             return;
         }
         CallMethod method = known.get();

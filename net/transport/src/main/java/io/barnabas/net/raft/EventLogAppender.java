@@ -280,7 +280,7 @@ final class EventLogAppender extends LogAppenderBase {
         long limitMs = config.requestTimeout().toMillis();
         heartbeats.values().removeIf(sent -> sent.elapsedTimeMs() > limitMs);
         if (window.expire(limitMs)) {
-            LOGGER.warn("{}: entries were not answered within {} ms", this, limitMs);
+            LOGGER.warn("{}: entries were not acknowledged within {} ms", this, limitMs);
         }
         if (getLeaderState().isFollowerBootstrapping(getFollower())
                 && getFollower().getLastRpcResponseTime().elapsedTimeMs() > limitMs) {

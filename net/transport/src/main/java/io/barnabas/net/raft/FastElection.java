@@ -61,7 +61,7 @@ final class FastElection {
 
     /** Starts an election if the node whose process has ended was the leader. */
     void died(RaftPeerId dead) {
-        LOG.info("node {} is gone; if it was the leader, an election starts at once", dead);
+        LOG.info("node {} is down; if it was the leader, an election starts immediately", dead);
         try {
             // A node that waits to be admitted to the quorum has no group yet.
             for (RaftGroupId groupId : server.getGroupIds()) {
@@ -125,7 +125,7 @@ final class FastElection {
                 }
             } catch (ExecutionException | TimeoutException e) {
                 LOG.debug(
-                        "node {} does not say how far its log goes",
+                        "node {} does not report the end of its log",
                         others.get(i).getId(),
                         e);
             }

@@ -70,7 +70,7 @@ final class Frame {
         try {
             return body.get();
         } catch (BufferUnderflowException e) {
-            throw new GarbageException(type + " is cut short", e);
+            throw new GarbageException(type + " is truncated", e);
         }
     }
 
@@ -78,7 +78,7 @@ final class Frame {
         try {
             return body.getInt();
         } catch (BufferUnderflowException e) {
-            throw new GarbageException(type + " is cut short", e);
+            throw new GarbageException(type + " is truncated", e);
         }
     }
 
@@ -86,7 +86,7 @@ final class Frame {
         try {
             return body.getLong();
         } catch (BufferUnderflowException e) {
-            throw new GarbageException(type + " is cut short", e);
+            throw new GarbageException(type + " is truncated", e);
         }
     }
 
@@ -98,7 +98,8 @@ final class Frame {
     /** Returns the next {@code length} bytes, without a copy. */
     private ByteBuffer bytes(int length) throws GarbageException {
         if (length < 0 || length > body.remaining()) {
-            throw new GarbageException(type + " says " + length + " bytes where " + body.remaining() + " are left");
+            throw new GarbageException(
+                    type + " declares " + length + " bytes, but only " + body.remaining() + " remain");
         }
         ByteBuffer part = body.slice(body.position(), length);
         body.position(body.position() + length);
@@ -125,7 +126,7 @@ final class Frame {
             in.enableAliasing(alias);
             return parser.parseFrom(in);
         } catch (InvalidProtocolBufferException e) {
-            throw new GarbageException("not a message of Raft: " + e.getMessage(), e);
+            throw new GarbageException("not a Raft message: " + e.getMessage(), e);
         }
     }
 }

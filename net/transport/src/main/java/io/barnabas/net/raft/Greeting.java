@@ -52,7 +52,7 @@ final class Greeting extends ChannelInboundHandlerAdapter {
         timer = ctx.executor()
                 .schedule(
                         () -> {
-                            refused = DialFailure.unanswered("does not answer the hello");
+                            refused = DialFailure.unanswered("does not respond to the handshake");
                             ctx.close();
                         },
                         TIMEOUT_MS,
@@ -65,7 +65,7 @@ final class Greeting extends ChannelInboundHandlerAdapter {
         frame.handled();
         if (frame.type() == FrameType.REFUSED) {
             String reason = recovery.refused(hello.to(), Frame.text(frame.rest()));
-            refused = "it refuses this node: " + reason;
+            refused = "it rejects this node: " + reason;
             outcome.refused(reason);
             ctx.close();
             return;
@@ -87,15 +87,15 @@ final class Greeting extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         stopTimer();
-        outcome.failed(new IOException(refused == null ? DialFailure.unanswered("closes it") : refused));
+        outcome.failed(new IOException(refused == null ? DialFailure.unanswered("then closes it") : refused));
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         if (GarbageException.arrived(cause)) {
-            refused = DialFailure.unanswered("its answer cannot be read: " + cause.getMessage());
+            refused = DialFailure.unanswered("its response cannot be read: " + cause.getMessage());
         } else if (refused == null && cause.getCause() instanceof SSLException tls) {
-            refused = DialFailure.unanswered("TLS fails: " + tls.getMessage());
+            refused = DialFailure.unanswered("the TLS handshake failed: " + tls.getMessage());
         }
         outcome.broke(cause);
         ctx.close();

@@ -83,7 +83,7 @@ record Hello(
 
     static Hello read(Frame frame) throws GarbageException {
         if (frame.type() != FrameType.HELLO || frame.number4() != MAGIC) {
-            throw new GarbageException("no hello of a Barnabas node");
+            throw new GarbageException("not a Barnabas handshake");
         }
         short version = (short) (frame.number1() << 8 | frame.number1() & 0xFF);
         if (version != VERSION) {
@@ -118,25 +118,26 @@ record Hello(
                 .filter(value -> codeOf.apply(value) == code)
                 .findFirst()
                 // A node that asks for an unknown kind of connection cannot be served by another kind.
-                .orElseThrow(() -> new GarbageException("a hello with the unknown code " + code));
+                .orElseThrow(() -> new GarbageException("a handshake with the unknown code " + code));
     }
 
     /** Returns why the node with this configuration refuses the connection; empty when it accepts. */
     Optional<String> refusal(RaftTransportConfig config) {
         if (version != VERSION) {
-            return Optional.of("it speaks version " + version + " of the Raft transport, this node " + VERSION
-                    + "; run the same release of Barnabas on both, or neighbouring ones");
+            return Optional.of("it uses version " + version + " of the Raft transport, but this node uses version "
+                    + VERSION + "; run the same release of Barnabas on both nodes, or consecutive releases");
         }
         if (!clusterId.equals(config.clusterId())) {
-            return Optional.of("it belongs to cluster " + clusterId + ", this node to " + config.clusterId()
-                    + "; correct its addresses, or format the one that is new with --cluster-id of the other");
+            return Optional.of(
+                    "it belongs to cluster " + clusterId + ", but this node belongs to cluster " + config.clusterId()
+                            + "; correct its addresses, or format the new node with the --cluster-id of the existing cluster");
         }
         if (server != config.kind()) {
-            return Optional.of("it looks for the Raft server of " + server + ", here is that of " + config.kind()
-                    + "; correct the ports in its configuration");
+            return Optional.of("it expects the Raft server of " + server + ", but this is the Raft server of "
+                    + config.kind() + "; correct the ports in its configuration");
         }
         if (!to.equals(config.nodeId())) {
-            return Optional.of("it looks for node " + to + ", here is node " + config.nodeId()
+            return Optional.of("it expects node " + to + ", but this is node " + config.nodeId()
                     + "; correct the addresses in its configuration");
         }
         return Optional.empty();

@@ -226,7 +226,8 @@ final class LinkOpener {
             logged.clear();
             transport.hook().connected(greeting.pipeline(), transport.config().nodeId(), peer, kind);
             if (!problem.isEmpty()) {
-                LOG.debug("node {} is reached ({} {})", peer, transport.config().kind(), kind);
+                LOG.debug(
+                        "connected to node {} ({} {})", peer, transport.config().kind(), kind);
                 problem = "";
             }
             link.opened(greeting);

@@ -94,7 +94,7 @@ final class NettyClientRpc implements RaftClientRpc {
             return sendRequestAsyncUnordered(request).get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the answer");
+            throw new InterruptedIOException("interrupted while waiting for the response");
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         }
@@ -203,7 +203,7 @@ final class NettyClientRpc implements RaftClientRpc {
 
         @Override
         public void received(Frame frame) throws GarbageException {
-            throw new GarbageException(frame.type() + " is no answer");
+            throw new GarbageException(frame.type() + " is not a response");
         }
 
         @Override

@@ -134,7 +134,7 @@ final class NettyServerRpc implements RaftServerRpc {
         if (gone == null || mayBeMember(id) && peers.putIfAbsent(id, gone) == null) {
             return;
         }
-        LOG.info("node {} has left the metadata quorum, and is no longer dialed", id);
+        LOG.info("node {} has left the metadata quorum; no longer connecting to it", id);
         gone.close();
         transport.peers().forget(id.toString());
     }
@@ -171,7 +171,7 @@ final class NettyServerRpc implements RaftServerRpc {
             return Frame.parse(parser, answer.get().rest(), true);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the answer");
+            throw new InterruptedIOException("interrupted while waiting for the response");
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         }

@@ -18,6 +18,6 @@ final class PassedOver {
         LOG.refused(
                 what,
                 channel.remoteAddress(),
-                what + ", which " + channel.remoteAddress() + " sends, are ignored: this node runs an older release");
+                "ignoring " + what + " from " + channel.remoteAddress() + ": this node runs an older release");
     }
 }

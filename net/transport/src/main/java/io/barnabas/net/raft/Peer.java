@@ -120,7 +120,7 @@ final class Peer {
 
     private void received(Frame frame) throws GarbageException {
         if (frame.type() != FrameType.APPEND_REPLIES) {
-            throw new GarbageException(frame.type() + " is no answer");
+            throw new GarbageException(frame.type() + " is not a response");
         }
         while (frame.hasMore()) {
             AppendAnswer answer = Frames.readReply(frame);

@@ -50,7 +50,7 @@ final class PeerDialer {
     void dial(String address, Outcome outcome) {
         int colon = address.lastIndexOf(':');
         if (colon < 0) {
-            outcome.failed(new UnknownHostException("'" + address + "' is no host:port"));
+            outcome.failed(new UnknownHostException("'" + address + "' is not a valid address; expected host:port"));
             return;
         }
         String host = address.substring(0, colon);

@@ -124,8 +124,8 @@ public final class PeerDirectory extends PeerPolicy {
     @Override
     CompletableFuture<Optional<String>> greeted(Hello hello, Channel channel, Probe probe) {
         if (!sharesFounding(hello)) {
-            return refuse("the two nodes have the same cluster id, but their clusters were founded separately;"
-                    + " see 'When a node has lost its metadata' in docs/operations.md");
+            return refuse("the two nodes have the same cluster id, but their clusters were created separately; see"
+                    + " docs/operate/recover/metadata-lost-on-a-node.md");
         }
         String address = hello.fields().get(Hello.ADDRESS);
         String announced = hello.fields().get(Hello.PROCESS);
@@ -169,7 +169,7 @@ public final class PeerDirectory extends PeerPolicy {
 
     private CompletableFuture<Optional<String>> judge(Claim claim, ChannelKind kind, Channel channel, Probe probe) {
         if (!AddressBook.isNodeId(claim.node()) || !AddressBook.isAddress(claim.address())) {
-            return refuse("it announces no valid node id and address");
+            return refuse("it does not announce a valid node id and address");
         }
         if (claim.node().equals(self)) {
             return refuse(DUPLICATE + self + " at " + ownAddress);

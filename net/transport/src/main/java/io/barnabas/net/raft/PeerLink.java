@@ -169,7 +169,8 @@ final class PeerLink {
             ScheduledFuture<?> timer = loop.schedule(
                     () -> calls.fail(
                             id,
-                            new TimeoutIOException(name + " was not answered by node " + peer + " within " + timeout)),
+                            new TimeoutIOException(
+                                    "node " + peer + " did not respond to " + name + " within " + timeout)),
                     timeout.toNanos(),
                     TimeUnit.NANOSECONDS);
             answer.whenComplete((done, error) -> timer.cancel(false));
@@ -193,7 +194,7 @@ final class PeerLink {
         long since = unansweredNs;
         if (since != 0 && open != null && System.nanoTime() - since > limit.toNanos()) {
             execute(() -> {
-                opener.report("node " + peer + " has not answered for " + limit.toMillis() + " ms (" + kind + ")");
+                opener.report("node " + peer + " has not responded for " + limit.toMillis() + " ms (" + kind + ")");
                 dropConnection();
             });
         }

@@ -60,7 +60,7 @@ public record RaftTls(Path certificateChain, Path privateKey, Path trusted) {
 
     private static File file(Path path) throws IOException {
         if (!Files.isReadable(path)) {
-            throw new IOException("cannot read " + path + ", which raft.ssl.* names");
+            throw new IOException("cannot read " + path + ", which is configured in raft.ssl.*");
         }
         return path.toFile();
     }

@@ -32,8 +32,8 @@ public final class RegisteredPeers extends PeerPolicy {
         String announced = hello.fields().get(Hello.ADDRESS);
         return CompletableFuture.completedFuture(addressOf(hello.from())
                 .filter(address -> announced != null && !announced.equals(address))
-                .map(address -> "it is at " + announced + ", but node " + hello.from() + " is registered with "
-                        + address + "; it has moved a moment ago, or it belongs to a copy of this cluster"));
+                .map(address -> "it is at " + announced + ", but node " + hello.from() + " is registered at " + address
+                        + "; either it has just moved, or it belongs to a clone of this cluster"));
     }
 
     @Override

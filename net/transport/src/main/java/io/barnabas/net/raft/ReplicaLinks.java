@@ -38,7 +38,7 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
     private final Map<Integer, Neighbour> neighbours = new ConcurrentHashMap<>();
     private volatile @Nullable Receiver receiver;
     private volatile Answerer answerer =
-            (from, question) -> CompletableFuture.failedFuture(new IOException("the node starts or stops"));
+            (from, question) -> CompletableFuture.failedFuture(new IOException("the node is starting or stopping"));
 
     /** Creates links that {@link #start} opens. */
     public ReplicaLinks(RaftTransport transport) {
@@ -104,7 +104,7 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
         }
         return neighbour(node, address)
                 .control
-                .call("a question", (alloc, id) -> Frames.question(alloc, id, question), timeout)
+                .call("a request", (alloc, id) -> Frames.question(alloc, id, question), timeout)
                 .thenApply(answer -> {
                     try {
                         return answer.rest();
@@ -146,7 +146,8 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
     }
 
     private static IOException tooLarge(String what, ByteBuffer body) {
-        return new IOException("the " + what + " has " + body.remaining() + " bytes, too many for one between nodes");
+        return new IOException(
+                "the " + what + " has " + body.remaining() + " bytes, which is too large to send between nodes");
     }
 
     @Override
@@ -224,7 +225,7 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
                 link.write(Frames.replicas(link.alloc(), frame));
             } catch (OutOfMemoryError e) {
                 // Replicas repeat their messages only on a new connection.
-                LOG.warn("a connection to another node is opened anew, since a frame was not sent: {}", e.toString());
+                LOG.warn("reconnecting to another node because a frame was not sent: {}", e.toString());
                 loop.execute(link::reopen);
             }
             if (!written.contains(link)) {
@@ -327,7 +328,7 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
             @Override
             public void unreachable() {
                 if (transport.peers().hasLeft(Integer.toString(node)) && neighbours.remove(node, Neighbour.this)) {
-                    LOG.info("node {} has left the cluster, and is no longer dialed", node);
+                    LOG.info("node {} has left the cluster; no longer connecting to it", node);
                     close();
                 }
             }
@@ -370,7 +371,7 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
             }
             if (frame.type() != FrameType.REPLICAS) {
                 frame.handled();
-                throw new GarbageException(frame.type() + " is no message of a replica");
+                throw new GarbageException(frame.type() + " is not a replication message");
             }
             receiver().received(from, frame.rest(), frame::handled);
         }

@@ -71,7 +71,7 @@ final class RequestReceiver {
                     case HEARTBEATS -> heartbeats(frame, ctx.channel(), replies);
                     case CALL -> calls.call(frame, ctx.channel());
                     case HELLO, WELCOME, REFUSED, APPEND_REPLIES, ANSWER, FAILURE, REPLICAS, QUESTION ->
-                        throw new GarbageException(frame.type() + " is no request");
+                        throw new GarbageException(frame.type() + " is not a request");
                 }
             } catch (GarbageException | RuntimeException e) {
                 frame.handled();

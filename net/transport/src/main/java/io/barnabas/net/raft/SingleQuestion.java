@@ -58,7 +58,7 @@ public final class SingleQuestion {
                 new NettyClientRpc.NoEvents());
         try {
             return link.call(
-                            "a question",
+                            "a request",
                             (alloc, id) -> Frames.question(alloc, id, question),
                             transport.config().requestTimeout())
                     .get()
@@ -67,7 +67,7 @@ public final class SingleQuestion {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the answer");
+            throw new InterruptedIOException("interrupted while waiting for the response");
         } finally {
             link.close();
             transport.release();

@@ -96,7 +96,7 @@ final class SnapshotSender {
     }
 
     private long sendChunks(SnapshotInfo snapshot) throws IOException {
-        LOG.info("{}: sends snapshot {}", appender, snapshot.getTermIndex());
+        LOG.info("{}: sending snapshot {}", appender, snapshot.getTermIndex());
         Deque<CompletableFuture<Frame>> answers = new ArrayDeque<>();
         for (InstallSnapshotRequestProto chunk :
                 appender.newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {

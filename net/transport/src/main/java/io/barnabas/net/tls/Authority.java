@@ -68,7 +68,7 @@ public final class Authority {
             KeyPair pair = newPair();
             return certified(new X500Name("CN=" + name), pair, identifierOf(pair.getPublic()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java cannot make keys", e);
+            throw new IllegalStateException("this Java runtime cannot generate keys", e);
         }
     }
 
@@ -80,7 +80,7 @@ public final class Authority {
             addKeyIdentifiers(builder, keyIdentifier, keyIdentifier);
             return new Authority(signed(builder, pair.getPrivate()), pair.getPrivate());
         } catch (GeneralSecurityException | CertIOException | OperatorCreationException e) {
-            throw new IllegalStateException("this Java cannot make certificates", e);
+            throw new IllegalStateException("this Java runtime cannot create certificates", e);
         }
     }
 
@@ -134,7 +134,7 @@ public final class Authority {
         PemIdentity own = PemIdentity.read(certificate, key, Optional.empty());
         if (own.chain().getFirst().getBasicConstraints() < 0) {
             throw new IOException(
-                    certificate + " is no certificate of an authority: its basic constraints lack CA:TRUE");
+                    certificate + " is not a CA certificate: its basic constraints do not include CA:TRUE");
         }
         return new Authority(own.chain().getFirst(), own.key());
     }
@@ -169,7 +169,7 @@ public final class Authority {
             }
             return new Issued(pem(signed(builder, key)), pem(pair.getPrivate()));
         } catch (GeneralSecurityException | CertIOException | OperatorCreationException e) {
-            throw new IllegalStateException("cannot make a certificate for " + name, e);
+            throw new IllegalStateException("cannot create a certificate for " + name, e);
         }
     }
 

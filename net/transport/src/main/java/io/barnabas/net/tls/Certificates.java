@@ -87,17 +87,16 @@ public final class Certificates {
         Instant end = certificate.getNotAfter().toInstant();
         String name = "the certificate " + certificate.getSubjectX500Principal();
         if (end.isBefore(now.plus(NOTICE))) {
-            return Optional.of(name + (end.isBefore(now) ? " ended on " : " ends on ")
+            return Optional.of(name + (end.isBefore(now) ? " expired on " : " expires on ")
                     + LocalDate.ofInstant(end, ZoneOffset.UTC)
-                    + "; then new connections are refused. If 'barnabas quorum format --secure' made it,"
-                    + " 'barnabas quorum renew-certificate' makes another");
+                    + "; new connections fail after that date. If 'barnabas quorum format --secure' created it,"
+                    + " renew it with 'barnabas quorum renew-certificate'");
         }
         return hasKeyIdentifiers(certificate)
                 ? Optional.empty()
-                : Optional.of(
-                        name + " has no key identifiers, without which some clients refuse it, such as those of Python"
-                                + " 3.13. If 'barnabas quorum format --secure' made it, 'barnabas quorum renew-certificate' makes"
-                                + " another");
+                : Optional.of(name + " has no key identifiers, so some clients reject it, such as those on Python"
+                        + " 3.13. If 'barnabas quorum format --secure' created it, renew it with 'barnabas"
+                        + " quorum renew-certificate'");
     }
 
     /** Whether a certificate has the key identifiers that RFC 5280 requires: of its own key, or of its issuer's. */

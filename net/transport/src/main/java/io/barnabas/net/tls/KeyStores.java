@@ -48,7 +48,7 @@ final class KeyStores {
     RenewedContext.Loaded load() throws IOException {
         String location = (String) settings.get(SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG);
         if (location == null) {
-            throw new IOException("ssl.keystore.location is missing, without which there is no certificate");
+            throw new IOException("ssl.keystore.location is missing, so the listener has no certificate");
         }
         Path identity = Path.of(location);
         boolean isPem = PemIdentity.isPem(identity);

@@ -86,7 +86,7 @@ public final class ListenerTls implements AutoCloseable {
         } catch (SSLPeerUnverifiedException e) {
             return ANONYMOUS;
         } catch (IOException e) {
-            throw new IllegalStateException("ssl.principal.mapping.rules cannot name " + e.getMessage(), e);
+            throw new IllegalStateException("ssl.principal.mapping.rules cannot map " + e.getMessage(), e);
         }
     }
 }

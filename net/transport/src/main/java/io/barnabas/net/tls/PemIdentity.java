@@ -114,8 +114,8 @@ public record PemIdentity(PrivateKey key, List<X509Certificate> chain) {
             throws IOException {
         boolean isEncrypted = found instanceof PKCS8EncryptedPrivateKeyInfo || found instanceof PEMEncryptedKeyPair;
         if (isEncrypted && password.isEmpty()) {
-            throw new IOException("the key in " + file + " is encrypted: 'openssl pkey -in " + file
-                    + "' writes it without a password; for the listeners of clients ssl.key.password can open it");
+            throw new IOException("the key in " + file + " is encrypted: decrypt it with 'openssl pkey -in " + file
+                    + "', or, for client listeners, set ssl.key.password");
         }
         try {
             return switch (found) {
@@ -133,7 +133,7 @@ public record PemIdentity(PrivateKey key, List<X509Certificate> chain) {
                 default -> Optional.empty();
             };
         } catch (PKCSException | OperatorCreationException | PEMException e) {
-            throw new IOException("the password does not open the key in " + file, e);
+            throw new IOException("the password does not decrypt the key in " + file, e);
         }
     }
 

@@ -129,7 +129,7 @@ public final class RenewedContext implements AutoCloseable {
             if (renewed.isValid(now) || !loaded.isValid(now)) {
                 ReferenceCountUtil.release(loaded.context());
                 loaded = renewed;
-                LOG.info("new connections use what is now in {}", files);
+                LOG.info("reloaded {}; new connections use the new certificates", files);
                 return;
             }
             ReferenceCountUtil.release(renewed.context());
@@ -145,7 +145,7 @@ public final class RenewedContext implements AutoCloseable {
     }
 
     private void warn(String cause) {
-        LOG.warn("{} changed and cannot be used; the certificates from before stay in use: {}", files, cause);
+        LOG.warn("{} changed but cannot be used; the previous certificates remain in use: {}", files, cause);
     }
 
     /** Returns the files' times and sizes, which tell whether a file has changed. */

@@ -47,13 +47,13 @@ class HandshakeTest {
     @Test
     void unknownPeersAreToldWhyTheyAreRefused() throws IOException {
         assertThat(answer(hello(Hello.VERSION, "another", "1", ServerKind.PARTITIONS)))
-                .contains("it belongs to cluster another, this node to " + LocalServers.CLUSTER);
+                .contains("it belongs to cluster another, but this node belongs to cluster " + LocalServers.CLUSTER);
         assertThat(answer(hello((short) 7, LocalServers.CLUSTER, "1", ServerKind.PARTITIONS)))
-                .contains("it speaks version 7");
+                .contains("it uses version 7");
         assertThat(answer(hello(Hello.VERSION, LocalServers.CLUSTER, "2", ServerKind.PARTITIONS)))
-                .contains("it looks for node 2, here is node 1");
+                .contains("it expects node 2, but this is node 1");
         assertThat(answer(hello(Hello.VERSION, LocalServers.CLUSTER, "1", ServerKind.METADATA)))
-                .contains("it looks for the Raft server of METADATA");
+                .contains("it expects the Raft server of METADATA");
     }
 
     @Test
@@ -90,7 +90,7 @@ class HandshakeTest {
             byte unknownCall = 98;
             socket.getOutputStream()
                     .write(new byte[] {0, 0, 0, 10, FrameType.CALL.code(), 0, 0, 0, 0, 0, 0, 0, 5, unknownCall});
-            assertThat(read(in)).contains("does not know the call 98");
+            assertThat(read(in)).contains("does not support the call 98");
         }
     }
 

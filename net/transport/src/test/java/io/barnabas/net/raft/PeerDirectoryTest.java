@@ -131,7 +131,7 @@ class PeerDirectoryTest {
 
     @Test
     void aNodeLearnsOnlyFromTheRightRefusalThatItIsADuplicate() {
-        directory.refusedBy("2", "it looks for node 3, here is node 2");
+        directory.refusedBy("2", "it expects node 3, but this is node 2");
         directory.refusedBy("2", "another process runs as node 12 at twelve:1");
         assertThat(events).isEmpty();
         directory.refusedBy("2", greet("1", "copy:1", "copy").orElseThrow());
@@ -210,7 +210,7 @@ class PeerDirectoryTest {
         assertThat(directory.announcement()).doesNotContainKey(Hello.FOUNDING);
         assertThat(greetFrom("first", ChannelKind.CONTROL)).isEmpty();
         assertThat(directory.announcement()).containsEntry(Hello.FOUNDING, "first");
-        assertThat(greetFrom("other", ChannelKind.CONTROL)).get().asString().contains("founded separately");
+        assertThat(greetFrom("other", ChannelKind.CONTROL)).get().asString().contains("created separately");
         assertThat(greet("2", "two:1", "without an id")).isEmpty();
         assertThat(events).containsExactly("changed");
 

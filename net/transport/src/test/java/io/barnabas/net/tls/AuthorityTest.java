@@ -129,8 +129,8 @@ class AuthorityTest {
 
         assertThat(Certificates.complaint(node, end.minus(Duration.ofDays(31)))).isEmpty();
         assertThat(Certificates.complaint(node, end.minus(Duration.ofDays(29))))
-                .hasValueSatisfying(line -> assertThat(line).contains("CN=node-1 ends on", "renew-certificate"));
+                .hasValueSatisfying(line -> assertThat(line).contains("CN=node-1 expires on", "renew-certificate"));
         assertThat(Certificates.complaint(node, end.plusSeconds(1)))
-                .hasValueSatisfying(line -> assertThat(line).contains("ended on"));
+                .hasValueSatisfying(line -> assertThat(line).contains("expired on"));
     }
 }

@@ -93,7 +93,7 @@ class PemIdentityTest {
         assertThatThrownBy(() -> PemIdentity.read(locked, locked, Optional.empty()))
                 .hasMessageContainingAll("locked.pem", "ssl.key.password", "openssl pkey");
         assertThatThrownBy(() -> PemIdentity.read(locked, locked, Optional.of("wrong".toCharArray())))
-                .hasMessageContainingAll("locked.pem", "does not open");
+                .hasMessageContainingAll("locked.pem", "does not decrypt");
         Path alone = Files.writeString(directory.resolve("alone.pem"), issued.key());
         assertThatThrownBy(() -> PemIdentity.read(alone, alone, Optional.empty()))
                 .hasMessage(alone + " has no certificate");

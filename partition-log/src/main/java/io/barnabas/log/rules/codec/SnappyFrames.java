@@ -35,7 +35,7 @@ final class SnappyFrames {
             int size = end - at < Integer.BYTES ? -1 : packed.getInt(at);
             at += Integer.BYTES;
             if (size < 0 || size > end - at) {
-                throw UnreadableRecordsException.broken("their snappy blocks are cut off");
+                throw UnreadableRecordsException.broken("their snappy blocks are truncated");
             }
             largest = Math.max(largest, memory(packed, at, at + size));
             at += size;
@@ -48,7 +48,7 @@ final class SnappyFrames {
         long size = end - from;
         long unpacked = unpackedSize(packed, from, end);
         if (unpacked > LARGEST_RATIO * size) {
-            throw UnreadableRecordsException.broken("a snappy block is broken, or lies about its size");
+            throw UnreadableRecordsException.broken("a snappy block is corrupt or declares a wrong size");
         }
         return 3 * size + unpacked;
     }

@@ -40,7 +40,7 @@ final class ZstdFrames {
             return;
         }
         if (magic != MAGIC) {
-            throw UnreadableRecordsException.broken("they are no zstd frame");
+            throw UnreadableRecordsException.broken("they are not a zstd frame");
         }
         need(1);
         int descriptor = data.get();
@@ -94,7 +94,7 @@ final class ZstdFrames {
                     unpacked += most;
                     skip(size);
                 }
-                default -> throw UnreadableRecordsException.broken("a zstd block is of no known type");
+                default -> throw UnreadableRecordsException.broken("a zstd block has an unknown type");
             }
         }
         return unpacked;
@@ -102,13 +102,13 @@ final class ZstdFrames {
 
     private void need(int bytes) throws UnreadableRecordsException {
         if (data.remaining() < bytes) {
-            throw UnreadableRecordsException.broken("their zstd data is cut off");
+            throw UnreadableRecordsException.broken("their zstd data is truncated");
         }
     }
 
     private void skip(long bytes) throws UnreadableRecordsException {
         if (data.remaining() < bytes) {
-            throw UnreadableRecordsException.broken("their zstd data is cut off");
+            throw UnreadableRecordsException.broken("their zstd data is truncated");
         }
         data.position(data.position() + (int) bytes);
     }

@@ -32,7 +32,7 @@ public record RecordEncoder(ParsedSchema schema, Optional<String> message) {
 
     private byte[] payload(String text, String side) throws SchemaException {
         if (text.isBlank()) {
-            throw new SchemaException("the " + side + " is empty, and no JSON");
+            throw new SchemaException("the " + side + " is empty, which is not valid JSON");
         }
         try {
             return schema.encodeText(text, message);

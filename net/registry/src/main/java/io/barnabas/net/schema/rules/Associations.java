@@ -150,7 +150,7 @@ final class Associations {
             throw upsert
                     ? invalid(SUBJECT, "and lifecycle cannot be changed; delete the association first")
                     : RegistryError.RESOURCE_ASSOCIATED.because(
-                            "'" + Json.text(wanted, NAME) + "' has an association of this type already.");
+                            "'" + Json.text(wanted, NAME) + "' already has an association of this type.");
         }
         if (info.hasNonNull("schema")) {
             new Candidate(
@@ -220,7 +220,7 @@ final class Associations {
         }
         List<ObjectNode> others = ofSubject(call.image(), subject);
         if (strong && !others.isEmpty()) {
-            throw RegistryError.SUBJECT_ASSOCIATED.because("Subject '" + subject + "' has an association already.");
+            throw RegistryError.SUBJECT_ASSOCIATED.because("Subject '" + subject + "' already has an association.");
         }
         if (others.stream().anyMatch(Associations::isStrong)) {
             throw RegistryError.SUBJECT_STRONGLY_ASSOCIATED.because(

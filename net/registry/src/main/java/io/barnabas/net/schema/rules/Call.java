@@ -117,7 +117,7 @@ final class Call {
             return Integer.parseInt(text);
         }
         throw RegistryError.INVALID_VERSION.because("The specified version '" + text
-                + "' is not a valid version id: that is 1 to 2147483647, or 'latest'.");
+                + "' is not a valid version id; expected 1 to 2147483647, or 'latest'.");
     }
 
     List<String> values(String name) {
@@ -171,7 +171,7 @@ final class Call {
         try {
             return text(name).isEmpty() ? 0 : Long.parseLong(text(name));
         } catch (NumberFormatException e) {
-            throw RegistryError.BAD_REQUEST.because(name + "=" + text(name) + " is no whole number.");
+            throw RegistryError.BAD_REQUEST.because(name + "=" + text(name) + " is not a whole number.");
         }
     }
 

@@ -85,7 +85,7 @@ final class Candidate {
         if (!request.path("schemaTagsToAdd").isEmpty()
                 || !request.path("schemaTagsToRemove").isEmpty()) {
             throw RegistryError.NOT_PERMITTED.because(
-                    "Tags are not added to or removed from a text; write them into the schema.");
+                    "Adding or removing tags is not supported; write the tags into the schema.");
         }
         Schema given = Schema.of(request);
         given.annotations().checked();
@@ -221,7 +221,7 @@ final class Candidate {
         requireValid(subject);
         if (subject.isContext() || subject.context().equals(Subject.GLOBAL.context())) {
             throw RegistryError.INVALID_SUBJECT.because(
-                    "'" + subject + "' is a context, or in the global one, which has no schemas.");
+                    "'" + subject + "' is a context, or is in the global context, which cannot contain schemas.");
         }
         call.permissions().require(Rights.Action.WRITE, subject);
         if (force) {
@@ -232,7 +232,8 @@ final class Candidate {
             throw RegistryError.NOT_PERMITTED.because(
                     mode.imports()
                             ? "Subject '" + subject
-                                    + "' is in import mode, in which a schema needs an 'id'. 'barnabas schema config --mode default' ends an import that was broken off."
+                                    + "' is in import mode, in which a schema needs an 'id'. 'barnabas schema"
+                                    + " config --mode default' ends an interrupted import."
                             : "Subject '" + subject + "' is not in import mode, so the registry chooses the 'id'.");
         }
         for (Schema.Reference reference : schema.references()) {
@@ -250,8 +251,8 @@ final class Candidate {
         if (name.length() > MAX_SUBJECT_CHARS
                 || name.chars().anyMatch(Character::isISOControl)
                 || Set.of("__GLOBAL", "__EMPTY", ".", "..").contains(subject.name())) {
-            throw RegistryError.INVALID_SUBJECT.because("A subject has up to " + MAX_SUBJECT_CHARS
-                    + " characters, no control characters, and is none of __GLOBAL, __EMPTY, '.' and '..'.");
+            throw RegistryError.INVALID_SUBJECT.because("A subject may have at most " + MAX_SUBJECT_CHARS
+                    + " characters and no control characters, and cannot be __GLOBAL, __EMPTY, '.' or '..'.");
         }
     }
 
@@ -260,7 +261,7 @@ final class Candidate {
         int next = all.isEmpty() ? 1 : all.getLast().version() + 1;
         if (wantedVersion <= 0 && next < 0) {
             throw RegistryError.INVALID_VERSION.because(
-                    "Subject '" + subject + "' has the highest version number there is.");
+                    "Subject '" + subject + "' has reached the highest possible version number.");
         }
         if (wantedVersion <= 0 || wantedVersion == next) {
             return next;
@@ -291,7 +292,7 @@ final class Candidate {
         int id = twin.map(RegisteredSchema::id)
                 .orElse(wantedId == NONE ? call.image().maxId(context) + 1 : wantedId);
         if (id < 0) {
-            throw RegistryError.NOT_PERMITTED.because("Context '" + context + "' has given the highest id there is.");
+            throw RegistryError.NOT_PERMITTED.because("Context '" + context + "' has reached the highest possible id.");
         }
         Draft draft = call.draft();
         if (!draft.image().contexts().contains(context)) {

@@ -30,7 +30,7 @@ final class Deletions {
                     ? RegistryError.VERSION_NOT_SOFT_DELETED.because(
                             "Delete " + target.key() + " without permanent=true first.")
                     : RegistryError.VERSION_SOFT_DELETED.because(
-                            "The " + target.key() + " is soft-deleted; permanent=true deletes it for good.");
+                            "The " + target.key() + " is soft-deleted; permanent=true deletes it permanently.");
         }
         requireUnreferenced(call, List.of(target), permanent);
         if (permanent) {
@@ -63,7 +63,7 @@ final class Deletions {
                     ? RegistryError.SUBJECT_NOT_SOFT_DELETED.because(
                             "Delete subject '" + subject + "' without permanent=true first.")
                     : RegistryError.SUBJECT_SOFT_DELETED.because(
-                            "Subject '" + subject + "' is soft-deleted; permanent=true deletes it for good.");
+                            "Subject '" + subject + "' is soft-deleted; permanent=true deletes it permanently.");
         }
         if (!Associations.ofSubject(call.image(), subject).isEmpty()) {
             throw RegistryError.SUBJECT_ASSOCIATED.because(

@@ -14,8 +14,8 @@ record Permissions(Rights rights, SchemaIndex schemas) {
     void require(Rights.Action action, Subject subject) {
         Optional<String> topic = topicOf(subject);
         if (!rights.allows(action, topic, true)) {
-            throw RegistryError.FORBIDDEN.because("This takes " + action + " on "
-                    + topic.map(name -> "topic '" + name + "', whose ACLs hold for subject '" + subject + "'.")
+            throw RegistryError.FORBIDDEN.because("This request requires " + action + " on "
+                    + topic.map(name -> "topic '" + name + "', whose ACLs apply to subject '" + subject + "'.")
                             .orElse("the cluster."));
         }
     }
@@ -76,7 +76,7 @@ record Permissions(Rights rights, SchemaIndex schemas) {
                         Optional.of(versions.getFirst().subject().topic()),
                         true)) {
             throw RegistryError.FORBIDDEN.because(
-                    "Reading the schema with " + id + " takes DESCRIBE on the topic of one of its subjects.");
+                    "Reading the schema with " + id + " requires DESCRIBE on the topic of one of its subjects.");
         }
         return readable.isEmpty() ? versions.subList(0, 1) : readable;
     }

@@ -119,14 +119,14 @@ public final class Resolver {
     /** Parses a schema whose references count in this context. */
     ParsedSchema parse(Schema schema, String context) {
         SchemaType type = SchemaType.named(schema.type())
-                .orElseThrow(() -> invalid("its type '" + schema.type() + "' is none of AVRO, JSON and PROTOBUF"));
+                .orElseThrow(() -> invalid("its type '" + schema.type() + "' is not AVRO, JSON or PROTOBUF"));
         SequencedMap<String, String> references = new LinkedHashMap<>();
         collect(schema, context, references, new HashSet<>(), 0);
         if (schema.text().length()
                         + references.values().stream().mapToLong(String::length).sum()
                 > MAX_CHARS) {
             throw RegistryError.TOO_LARGE.because(
-                    "A schema with its references may have " + MAX_CHARS + " characters.");
+                    "A schema with its references may have at most " + MAX_CHARS + " characters.");
         }
         try {
             return parsers.parse(type, schema.text(), references);
@@ -151,8 +151,8 @@ public final class Resolver {
     RegisteredSchema target(Schema.Reference reference, String context) {
         SubjectVersion key = reference.target(context);
         return schemas.get(key)
-                .orElseThrow(() ->
-                        invalid("its reference '" + reference.name() + "' names " + key + ", which does not exist"));
+                .orElseThrow(() -> invalid(
+                        "its reference '" + reference.name() + "' refers to " + key + ", which does not exist"));
     }
 
     private static RegistryException invalid(String reason) {

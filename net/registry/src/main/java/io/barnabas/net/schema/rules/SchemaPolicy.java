@@ -28,7 +28,7 @@ public record SchemaPolicy(String topic, String side, String strategy, String co
                         .flatMap(one -> image.schemas().withId(one, number).stream())
                         .toList();
         };
-        String names = "its " + side + " names the schema with " + id;
+        String names = "its " + side + " refers to the schema with " + id;
         if (versions.isEmpty()) {
             return Optional.of(names + ", which the registry does not have");
         }
@@ -43,7 +43,7 @@ public record SchemaPolicy(String topic, String side, String strategy, String co
                 : Optional.of(names
                         + (wanted.isEmpty()
                                 ? ", which has no record name for " + strategy
-                                : ", which is no version of subject '" + wanted.getFirst() + "'"));
+                                : ", which is not a version of subject '" + wanted.getFirst() + "'"));
     }
 
     private List<Subject> subjects(RegisteredSchema schema, RegistryImage image, Parsers parsers) {

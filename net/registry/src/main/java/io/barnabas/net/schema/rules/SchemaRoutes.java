@@ -28,7 +28,7 @@ final class SchemaRoutes {
                         .sum()
                 > MAX_LISTED_CHARS) {
             throw RegistryError.TOO_LARGE.because("These schemas have more than " + MAX_LISTED_CHARS
-                    + " characters; ask for them with offset and limit.");
+                    + " characters; request them in pages with offset and limit.");
         }
         return page;
     }

@@ -82,14 +82,14 @@ final class SettingRoutes {
         }
         if (request.retain(FIELDS).isEmpty()) {
             throw RegistryError.INVALID_LEVEL.because(
-                    "The request sets nothing; expected is {\"compatibility\":\"FULL\"} or another field of a config.");
+                    "The request sets nothing; expected {\"compatibility\":\"FULL\"} or another config field.");
         }
         if (request.hasNonNull(Config.LEVEL)) {
             request.put(
                     Config.LEVEL,
                     Compatibility.named(Json.text(request, Config.LEVEL))
-                            .orElseThrow(
-                                    () -> RegistryError.INVALID_LEVEL.because("Invalid compatibility level; valid are "
+                            .orElseThrow(() ->
+                                    RegistryError.INVALID_LEVEL.because("Invalid compatibility level; expected one of "
                                             + Arrays.toString(Compatibility.values()) + "."))
                             .name());
         }
@@ -145,11 +145,12 @@ final class SettingRoutes {
         Mode mode = Mode.named(Json.text(call.body(), "mode"))
                 .filter(named -> named != Mode.FORWARD || scope.equals(Subject.GLOBAL))
                 .orElseThrow(() -> RegistryError.INVALID_MODE.because(
-                        "Invalid mode; valid are READWRITE, READONLY, READONLY_OVERRIDE and IMPORT."));
+                        "Invalid mode; expected READWRITE, READONLY, READONLY_OVERRIDE or IMPORT."));
         if (mode == Mode.IMPORT && Mode.of(call.image(), scope) != Mode.IMPORT && !call.flag("force")) {
             List<RegisteredSchema> versions = call.image().versionsUnder(scope);
             if (!versions.stream().allMatch(RegisteredSchema::deleted)) {
-                throw RegistryError.NOT_PERMITTED.because("There are schemas already; force=true imports beside them.");
+                throw RegistryError.NOT_PERMITTED.because(
+                        "The registry already has schemas; use force=true to import in addition to them.");
             }
             Deletions.requireUnreferenced(call, versions, true);
             Deletions.purge(call.draft(), versions);

@@ -51,8 +51,8 @@ public final class AddRaftVoterHandler implements ApiHandler<AddRaftVoterRequest
                 ? Optional.empty()
                 : Optional.of(new Proposals.Answer.Failed(
                         Errors.INVALID_REQUEST,
-                        "the metadata Raft server of node " + request.voterId() + " listens at " + address
-                                + ", which the request does not name"));
+                        "the metadata Raft server of node " + request.voterId() + " listens on " + address
+                                + ", which is not among the listeners in the request"));
     }
 
     private static AddRaftVoterResponseData response(Proposals.Answer answer) {

@@ -61,7 +61,7 @@ public final class EndQuorumEpochHandler implements ApiHandler<EndQuorumEpochReq
         return successor
                 .<CompletionStage<EndQuorumEpochResponseData>>map(id -> proposals
                         .answer(
-                                "transferring the lead to " + id,
+                                "transferring leadership to " + id,
                                 broker.quorum().transferLeadership(id))
                         .thenApply(answer -> response(errorOf(answer))))
                 .orElseGet(() -> failed(Errors.INVALID_REQUEST));

@@ -71,7 +71,7 @@ public final class FindCoordinatorHandler
                 none(
                         key,
                         Errors.UNSUPPORTED_VERSION,
-                        "the progress of share groups has no coordinator of its own: ask for that of the group");
+                        "share group state has no separate coordinator: request the group coordinator instead");
             default -> none(key, Errors.INVALID_REQUEST, "coordinators of type " + type + " are unknown");
         };
     }

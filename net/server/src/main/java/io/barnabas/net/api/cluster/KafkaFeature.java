@@ -58,7 +58,7 @@ enum KafkaFeature {
                 return feature.validationError(asked, feature.level(image));
             }
         }
-        return Optional.of("feature '" + name + "' is unknown; 'kafka-features.sh describe' lists all");
+        return Optional.of("feature '" + name + "' is unknown; 'kafka-features.sh describe' lists the features");
     }
 
     private Optional<String> validationError(int asked, int present) {
@@ -67,10 +67,11 @@ enum KafkaFeature {
                     kafkaName + " level " + asked + " is not supported: its levels are " + min + " to " + max);
         }
         if (asked < present) {
-            return Optional.of(kafkaName + " is at level " + present + " and cannot go back to " + asked);
+            return Optional.of(kafkaName + " is at level " + present + " and cannot be downgraded to " + asked);
         }
         return asked == present
                 ? Optional.empty()
-                : Optional.of(kafkaName + " rises with " + FeatureLevels.NAME + ": run 'barnabas upgrade finish'");
+                : Optional.of(kafkaName + " is upgraded together with " + FeatureLevels.NAME
+                        + ": run 'barnabas upgrade finish'");
     }
 }

@@ -29,8 +29,8 @@ public final class UnregisterBrokerHandler
         if (broker.quorum().status().voters().stream().anyMatch(voter -> voter.nodeId() == request.brokerId())) {
             return CompletableFuture.completedFuture(new UnregisterBrokerResponseData()
                     .setErrorCode(Errors.INVALID_REQUEST.code())
-                    .setErrorMessage(
-                            "node " + request.brokerId() + " votes in the metadata quorum; remove its vote first"));
+                    .setErrorMessage("node " + request.brokerId()
+                            + " is a voter of the metadata quorum; remove it from the voters first"));
         }
         return proposals
                 .propose(new MetadataCommand.UnregisterNode(request.brokerId()))

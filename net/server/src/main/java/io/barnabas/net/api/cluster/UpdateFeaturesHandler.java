@@ -84,10 +84,11 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
         int present = broker.quorum().image().featureLevel();
         if (asked < FeatureLevels.OLDEST || asked > FeatureLevels.NEWEST) {
             return validationError(FeatureLevels.NAME + " level " + asked + " is not supported: node " + broker.nodeId()
-                    + " knows levels " + FeatureLevels.OLDEST + " to " + FeatureLevels.NEWEST);
+                    + " supports levels " + FeatureLevels.OLDEST + " to " + FeatureLevels.NEWEST);
         }
         if (asked < present) {
-            return validationError(FeatureLevels.NAME + " is at level " + present + " and cannot go back to " + asked);
+            return validationError(
+                    FeatureLevels.NAME + " is at level " + present + " and cannot be downgraded to " + asked);
         }
         if (asked == present) {
             return CompletableFuture.completedFuture(Optional.empty());
@@ -129,11 +130,11 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
                 .ask(node, NodeRelease.API_VERSION, NodeRelease.question(), TIMEOUT)
                 .thenApply(answer -> NodeRelease.of((ApiVersionsResponseData) answer))
                 .thenApply(release -> release.newestLevel() < level
-                        ? Optional.of("node " + node.id() + " runs a release that knows levels up to "
+                        ? Optional.of("node " + node.id() + " runs a release that supports levels up to "
                                 + release.newestLevel())
                         : Optional.<String>empty())
                 .exceptionally(error -> Optional.of("node " + node.id()
-                        + " does not answer; start it, or remove it with 'barnabas node decommission " + node.id()
+                        + " does not respond; start it, or remove it with 'barnabas node decommission " + node.id()
                         + "'"));
     }
 }

@@ -60,7 +60,7 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
     private static ConfigChanges.Change replacement(AlterConfigsResource resource, Map<String, String> present) {
         if (resource.resourceType() == ConfigResource.Type.BROKER_LOGGER.id()) {
             return new ConfigChanges.Change.Invalid(
-                    Errors.INVALID_REQUEST, "log levels are changed by IncrementalAlterConfigs");
+                    Errors.INVALID_REQUEST, "use IncrementalAlterConfigs to change log levels");
         }
         Map<String, String> set = new HashMap<>();
         Set<String> seen = new HashSet<>();

@@ -208,7 +208,7 @@ final class ConfigChanges {
     private CompletableFuture<Result> applyToGroup(
             String name, boolean validateOnly, Function<Map<String, String>, Change> change) {
         if (name.isEmpty()) {
-            return done(Errors.INVALID_REQUEST, "groups have no common default; set it in every node.properties");
+            return done(Errors.INVALID_REQUEST, "groups have no cluster-wide default; set it in every node.properties");
         }
         Change made = change.apply(GroupOverrides.of(broker.quorum().image(), name));
         if (made instanceof Change.Invalid invalid) {
@@ -282,7 +282,7 @@ final class ConfigChanges {
     /** Returns why a setting cannot be given to one node, or to all, in this cluster; empty when it can. */
     private Optional<String> misplaced(String key, boolean isForOneNode) {
         if (!isForOneNode && DynamicKeys.isOfOneNode(key)) {
-            return Optional.of(key + " is a node's own; name the node, as node:1");
+            return Optional.of(key + " is a per-node setting; specify a node, such as node:1");
         }
         if (isForOneNode && DynamicKeys.isOfAllNodes(key)) {
             return Optional.of(key + " is the same for all nodes; set it for 'nodes'");
@@ -346,7 +346,8 @@ final class ConfigChanges {
         }
         if (!change.resource().equals(new ConfigResource.Node(broker.nodeId()))) {
             return CompletableFuture.completedFuture(
-                    Optional.of("the stores of a listener are files of one node: name that node, and ask it itself"));
+                    Optional.of("the key store and trust store of a listener are files on one node: specify that"
+                            + " node, and send the request to it"));
         }
         return CompletableFuture.supplyAsync(
                 () -> listeners.stream()
@@ -398,7 +399,8 @@ final class ConfigChanges {
                 ? propose(command, validateOnly)
                 : done(
                         Errors.INVALID_REQUEST,
-                        "this setting can change once all nodes run this release: run 'barnabas upgrade finish'");
+                        "this setting can be changed once all nodes run this release: run 'barnabas"
+                                + " upgrade finish'");
     }
 
     private Optional<NodeInfo> node(String name) {

@@ -203,7 +203,7 @@ public final class DescribeConfigsHandler
 
     /** Returns the error message for a request that is meant for another node. */
     static String otherBroker(Broker broker, String name) {
-        return "this is broker " + broker.nodeId() + "; ask broker '" + name + "' itself";
+        return "this is broker " + broker.nodeId() + "; send the request to broker '" + name + "'";
     }
 
     private static DescribeConfigsResult invalid(DescribeConfigsResult result, String message) {

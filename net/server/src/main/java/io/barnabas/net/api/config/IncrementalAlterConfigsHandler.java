@@ -84,7 +84,9 @@ public final class IncrementalAlterConfigsHandler
                 case APPEND, SUBTRACT -> {
                     Type type = Type.forId(resource.resourceType());
                     if (type == Type.BROKER_LOGGER) {
-                        return invalid(Errors.INVALID_REQUEST, operation + " needs a list, and a log level is none");
+                        return invalid(
+                                Errors.INVALID_REQUEST,
+                                operation + " applies only to lists, and a log level is not a list");
                     }
                     Setting<?> setting = settingsOf(type).get(name);
                     if (setting == null && type == Type.TOPIC) {
@@ -92,7 +94,8 @@ public final class IncrementalAlterConfigsHandler
                     }
                     if (setting == null || setting.type().kafkaType() != ConfigDef.Type.LIST) {
                         return invalid(
-                                Errors.INVALID_CONFIG, operation + " needs a list, and config '" + name + "' is none");
+                                Errors.INVALID_CONFIG,
+                                operation + " applies only to lists, and config '" + name + "' is not a list");
                     }
                     if (config.value() == null) {
                         return invalid(Errors.INVALID_REQUEST, operation + " to config '" + name + "' needs a value");

@@ -56,12 +56,15 @@ final class NodeLoggers {
                 .or(() -> change.set().values().stream()
                         .filter(level -> !LEVELS.contains(level.strip().toUpperCase(Locale.ROOT)))
                         .findFirst()
-                        .map(level -> "log level '" + level + "' is none of " + String.join(", ", LEVELS)));
+                        .map(level -> "'" + level + "' is not a valid log level; expected one of "
+                                + String.join(", ", LEVELS)));
         if (validationError.isPresent()) {
             return new ConfigChanges.Result(Errors.INVALID_CONFIG, validationError.get());
         }
         if (change.unset().contains(ROOT)) {
-            return new ConfigChanges.Result(Errors.INVALID_REQUEST, "the root logger needs a level; set another one");
+            return new ConfigChanges.Result(
+                    Errors.INVALID_REQUEST,
+                    "the level of the root logger cannot be deleted; set a different level instead");
         }
         if (!validateOnly) {
             loggers.forEach((name, logger) -> {

@@ -69,7 +69,10 @@ public final class ConsumerGroupDescribeHandler
                         failed -> refused(group, KafkaErrors.of(failed.error()), failed.message()))
                 .thenApply(described -> readsOnlyWhatIsOpen(context.access().quietly(), described)
                         ? described
-                        : refused(group, Errors.TOPIC_AUTHORIZATION_FAILED, "the group reads topics closed to you"))
+                        : refused(
+                                group,
+                                Errors.TOPIC_AUTHORIZATION_FAILED,
+                                "the group reads topics that you may not describe"))
                 .thenApply(described -> request.includeAuthorizedOperations()
                         ? described.setAuthorizedOperations(
                                 AuthorizedOperations.of(context.access(), ResourceKind.GROUP, group))

@@ -50,12 +50,13 @@ public final class ConsumerGroupHeartbeatHandler
         }
         if (context.apiVersion() >= FIRST_VERSION_WITH_CLIENT_IDS
                 && request.memberId().isEmpty()) {
-            return refuse(Errors.INVALID_REQUEST, "from version 1 on a member draws its own id (KIP-1082)");
+            return refuse(Errors.INVALID_REQUEST, "from version 1, a member must generate its own id (KIP-1082)");
         }
         List<String> topics = request.subscribedTopicNames();
         if (topics != null
                 && !topics.stream().allMatch(topic -> context.access().allowsTopic(Operation.DESCRIBE, topic))) {
-            return refuse(Errors.TOPIC_AUTHORIZATION_FAILED, "the member subscribes to topics closed to it");
+            return refuse(
+                    Errors.TOPIC_AUTHORIZATION_FAILED, "the member subscribes to topics that it may not describe");
         }
         GroupRequest.ConsumerHeartbeat heartbeat = new GroupRequest.ConsumerHeartbeat(
                 request.groupId(),

@@ -39,12 +39,13 @@ public final class ShareGroupHeartbeatHandler
     public CompletionStage<ShareGroupHeartbeatResponseData> handle(
             RequestContext context, ShareGroupHeartbeatRequestData request) {
         if (request.groupId().isBlank() || request.memberId().isEmpty()) {
-            return refuse(Errors.INVALID_REQUEST, "a member needs a group id, and an id that it has drawn itself");
+            return refuse(Errors.INVALID_REQUEST, "a member needs a group id and a member id that it has generated");
         }
         List<String> topics = request.subscribedTopicNames();
         if (topics != null
                 && !topics.stream().allMatch(topic -> context.access().allowsTopic(Operation.DESCRIBE, topic))) {
-            return refuse(Errors.TOPIC_AUTHORIZATION_FAILED, "the member subscribes to topics closed to it");
+            return refuse(
+                    Errors.TOPIC_AUTHORIZATION_FAILED, "the member subscribes to topics that it may not describe");
         }
         GroupRequest heartbeat = new GroupRequest.ShareHeartbeat(
                 request.groupId(),

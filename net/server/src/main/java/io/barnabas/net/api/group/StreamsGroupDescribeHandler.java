@@ -84,7 +84,10 @@ public final class StreamsGroupDescribeHandler
     private DescribedGroup described(Access access, StreamsGroupDescribeRequestData request, StreamsDescription group) {
         Topology topology = group.topology();
         if (!topology.topics().stream().allMatch(topic -> access.quietly().allowsTopic(Operation.DESCRIBE, topic))) {
-            return refused(group.group(), Errors.TOPIC_AUTHORIZATION_FAILED, "the group uses topics closed to you");
+            return refused(
+                    group.group(),
+                    Errors.TOPIC_AUTHORIZATION_FAILED,
+                    "the group uses topics that you may not describe");
         }
         DescribedGroup described = new DescribedGroup()
                 .setGroupId(group.group())

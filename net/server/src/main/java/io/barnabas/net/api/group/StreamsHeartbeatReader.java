@@ -96,7 +96,8 @@ final class StreamsHeartbeatReader {
 
     private static Topology.Subtopology subtopology(Subtopology part) {
         if (!part.sourceTopicRegex().isEmpty()) {
-            throw new InvalidRequestException("source topics by pattern need group.protocol=classic");
+            throw new InvalidRequestException(
+                    "subscribing to source topics by pattern requires group.protocol=classic");
         }
         // Sorted, since instances of one application may list the same joins in different orders.
         List<Set<String>> joins = part.copartitionGroups().stream()
@@ -123,7 +124,7 @@ final class StreamsHeartbeatReader {
     private static <T> T at(List<T> topics, short index) {
         if (index < 0 || index >= topics.size()) {
             throw new StreamsInvalidTopologyException(
-                    "a copartition group names topic number " + index + " in a list of " + topics.size());
+                    "a copartition group refers to topic number " + index + " in a list of " + topics.size());
         }
         return topics.get(index);
     }

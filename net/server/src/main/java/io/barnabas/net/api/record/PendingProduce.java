@@ -107,7 +107,7 @@ final class PendingProduce {
     private void expire() {
         for (Append late : appends) {
             if (!late.isAnswered.get()) {
-                String reason = late.replica.insyncDelay().orElse("no majority answered");
+                String reason = late.replica.insyncDelay().orElse("no majority of the replicas responded");
                 late.end(
                         new AppendOutcome.Refused(
                                 AppendRefusal.TIMED_OUT, "not acknowledged within " + timeoutMs + " ms: " + reason),

@@ -18,6 +18,6 @@ final class RefusalMessage {
                 .toList();
         return largest.isEmpty()
                 ? refused.message()
-                : refused.message() + ". Its largest topics: " + String.join(", ", largest);
+                : refused.message() + ". Largest topics: " + String.join(", ", largest);
     }
 }

@@ -54,7 +54,8 @@ public final class AlterClientQuotasHandler
             QuotaEntity entity = new QuotaEntity(isClear ? parts : Map.of());
             Optional<String> validationError = isClear
                     ? validationError(entity, asked.ops())
-                    : Optional.of("an entity names a user, a client id or both, or an address, each once");
+                    : Optional.of(
+                            "a quota entity must be a user, a client id, both, or an IP address, each specified once");
             if (validationError.isPresent()) {
                 answer.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(validationError.get());
             } else {
@@ -101,6 +102,6 @@ public final class AlterClientQuotasHandler
         }
         return change.remove() || change.value() > 0 && Double.isFinite(change.value())
                 ? Optional.empty()
-                : Optional.of(change.key() + "=" + change.value() + " is refused; allowed is more than 0");
+                : Optional.of(change.key() + "=" + change.value() + " is not valid; expected more than 0");
     }
 }

@@ -123,13 +123,13 @@ public final class AlterUserScramCredentialsHandler
                 .isPresent()) {
             return new ApiError(
                     Errors.UNACCEPTABLE_CREDENTIAL,
-                    "a stored credential has a salt, and two keys of " + keyBytes + " bytes");
+                    "a stored credential must have a salt and two keys of " + keyBytes + " bytes");
         }
         int least = mechanism.get().minIterations();
         return wanted.iterations() < least || wanted.iterations() > MOST_ITERATIONS
                 ? new ApiError(
                         Errors.UNACCEPTABLE_CREDENTIAL,
-                        wanted.iterations() + " iterations are refused; allowed are " + least + " to "
+                        wanted.iterations() + " is not a valid number of iterations; expected " + least + " to "
                                 + MOST_ITERATIONS)
                 : ApiError.NONE;
     }

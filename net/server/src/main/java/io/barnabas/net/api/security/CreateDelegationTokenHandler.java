@@ -67,7 +67,7 @@ public final class CreateDelegationTokenHandler
             return TokenRequests.refuse(
                     context,
                     Errors.INVALID_REQUEST,
-                    "the principals of a token have at most " + MAX_PRINCIPAL_CHARS + " characters together");
+                    "the principals of a token may have at most " + MAX_PRINCIPAL_CHARS + " characters in total");
         }
         if (!token.owner().equals(token.requester())
                 && !context.access().allows(Operation.CREATE_TOKENS, ResourceKind.USER, token.owner())) {

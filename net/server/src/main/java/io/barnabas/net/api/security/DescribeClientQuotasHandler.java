@@ -45,14 +45,15 @@ public final class DescribeClientQuotasHandler
             if (!isKnown) {
                 return refused(
                         Errors.UNSUPPORTED_VERSION,
-                        "there is no quota by '" + component.entityType() + "': ask for user, client-id or ip");
+                        "'" + component.entityType()
+                                + "' is not a valid quota entity type; expected user, client-id or ip");
             }
             if (wanted.put(component.entityType(), component) != null) {
                 return refused(Errors.INVALID_REQUEST, component.entityType() + " appears twice in the request");
             }
         }
         if (wanted.containsKey(QuotaEntity.IP) && wanted.size() > 1) {
-            return refused(Errors.INVALID_REQUEST, "no quota is for an ip together with a user or a client-id");
+            return refused(Errors.INVALID_REQUEST, "a quota cannot combine an ip with a user or a client-id");
         }
         DescribeClientQuotasResponseData response = new DescribeClientQuotasResponseData();
         response.setEntries(broker.quorum().image().security().quotas().limits().entrySet().stream()

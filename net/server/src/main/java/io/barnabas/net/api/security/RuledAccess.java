@@ -10,8 +10,9 @@ import io.barnabas.net.kafka.Broker;
 final class RuledAccess {
 
     /** The error message for requests to read or change rules. */
-    static final String NOT_APPLIED = "access rules are not applied here, every client may do everything: set"
-            + " authorizer.class.name, which 'barnabas quorum format --secure' does";
+    static final String NOT_APPLIED =
+            "ACLs are not enforced, so every client has full access: set authorizer.class.name, as"
+                    + " 'barnabas quorum format --secure' does";
 
     private RuledAccess() {}
 

@@ -55,13 +55,13 @@ public final class SaslAuthenticateHandler
         if (context.login().mechanisms().isEmpty()) {
             return CompletableFuture.completedFuture(new SaslAuthenticateResponseData()
                     .setErrorCode(Errors.ILLEGAL_SASL_STATE.code())
-                    .setErrorMessage("this listener has no SASL login"));
+                    .setErrorMessage("this listener does not use SASL"));
         }
         CompletableFuture<SaslAuthenticateResponseData> answer = new CompletableFuture<>();
         try {
             (context.login().asksOthers() ? tokens : threads).execute(() -> goOn(context, request.authBytes(), answer));
         } catch (RejectedExecutionException e) {
-            throw new DropConnectionException("too many clients log in at the same time");
+            throw new DropConnectionException("too many clients are authenticating at the same time");
         }
         return answer;
     }
@@ -79,7 +79,7 @@ public final class SaslAuthenticateHandler
                     .setAuthBytes(step.token())
                     .setSessionLifetimeMs(step.session().toMillis()));
         } catch (LoginFailedException e) {
-            LOG.debug("login from {} refused", context.remote(), e);
+            LOG.debug("authentication from {} failed", context.remote(), e);
             LoginAudit.refused(login, context.remote(), e);
             SaslAuthenticateResponseData refusal = new SaslAuthenticateResponseData()
                     .setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())

@@ -71,7 +71,7 @@ final class TokenRequests {
             error = refuse(
                     context,
                     Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED,
-                    "the client has to log in, and not with a delegation token");
+                    "the client must authenticate, and not with a delegation token");
         } else if (!tokens.areEnabled()) {
             error = refuse(
                     context,
@@ -89,10 +89,10 @@ final class TokenRequests {
     /** Logs the cause of an error, and returns the error. */
     static Errors refuse(RequestContext context, Errors error, String cause) {
         AUDIT.refused(
-                "requests about delegation tokens refused with " + error,
+                "delegation token requests rejected with " + error,
                 context.remote(),
-                "request about delegation tokens from "
-                        + context.remote().getAddress().getHostAddress() + " refused: " + cause);
+                "delegation token request from " + context.remote().getAddress().getHostAddress() + " rejected: "
+                        + cause);
         return error;
     }
 

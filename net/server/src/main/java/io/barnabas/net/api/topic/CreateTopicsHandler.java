@@ -105,7 +105,8 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             return fail(
                     result,
                     Errors.INVALID_REQUEST,
-                    "give either assignments or a number of partitions and a replication factor, not both");
+                    "specify either assignments, or a number of partitions and a replication factor, but"
+                            + " not both");
         }
         MetadataCommand.CreateTopic command = new MetadataCommand.CreateTopic(
                 UUID.randomUUID(),

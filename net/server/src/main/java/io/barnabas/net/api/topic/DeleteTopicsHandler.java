@@ -107,7 +107,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
         DeletableTopicResult result =
                 new HashFloodSafe.DeletedTopic().setName(wanted.name()).setTopicId(wanted.topicId());
         if (!isNamedOneWay(wanted)) {
-            return fail(result, Errors.INVALID_REQUEST, "name a topic either by its name or by its id");
+            return fail(result, Errors.INVALID_REQUEST, "specify a topic either by its name or by its id");
         }
         String name = found.map(TopicInfo::name).orElse(wanted.name());
         // Only clients that may describe the topic are told that it does not exist.

@@ -95,7 +95,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
             // A client asks again when it was sent to the wrong leader. On this connection it would get the same answer
             // until this node knows a leader of the metadata quorum again.
             return CompletableFuture.failedFuture(new DropConnectionException(
-                    "this node knows no leader of the metadata quorum; another node may know the cluster better"));
+                    "this node does not know a leader of the metadata quorum; another node may have"
+                            + " newer metadata"));
         }
         Map<String, Errors> refused = new HashMap<>();
         Access access = context.access();

@@ -92,7 +92,7 @@ final class PreferredElection {
 
     private Optional<ApiError> obstacle(int preferred, int leader) {
         if (leader == preferred) {
-            return Optional.of(new ApiError(Errors.ELECTION_NOT_NEEDED, "node " + leader + " leads already"));
+            return Optional.of(new ApiError(Errors.ELECTION_NOT_NEEDED, "node " + leader + " is already the leader"));
         }
         boolean live = broker.quorum()
                 .image()
@@ -100,7 +100,8 @@ final class PreferredElection {
                 .filter(node -> !node.fenced())
                 .isPresent();
         if (!live || leader < 0) {
-            return Optional.of(unavailable(live ? "there is no leader now" : "node " + preferred + " is not live"));
+            return Optional.of(
+                    unavailable(live ? "the partition currently has no leader" : "node " + preferred + " is not live"));
         }
         return Optional.empty();
     }
@@ -125,7 +126,7 @@ final class PreferredElection {
         Optional<NodeInfo> node = broker.quorum().image().node(leader).filter(known -> !known.fenced());
         if (node.isEmpty()) {
             return CompletableFuture.completedFuture(
-                    forAll(ids, unavailable("node " + leader + ", which leads, is not live")));
+                    forAll(ids, unavailable("the leader, node " + leader + ", is not live")));
         }
         ElectLeadersRequestData request = new ElectLeadersRequestData().setTimeoutMs(waitMs);
         NamedPartitions named = new NamedPartitions();
@@ -136,11 +137,12 @@ final class PreferredElection {
                 .ask(node.get(), VERSION, request, Duration.ofMillis((long) waitMs + MARGIN_MS))
                 .thenApply(answer -> outcomes(ids, (ElectLeadersResponseData) answer))
                 .exceptionally(
-                        error -> forAll(ids, unavailable("the leader does not answer: " + Causes.message(error))));
+                        error -> forAll(ids, unavailable("the leader does not respond: " + Causes.message(error))));
     }
 
     private static Map<TopicPartition, ApiError> outcomes(Set<TopicPartition> ids, ElectLeadersResponseData answer) {
-        Map<TopicPartition, ApiError> outcomes = forAll(ids, unavailable("the leader did not answer for it"));
+        Map<TopicPartition, ApiError> outcomes =
+                forAll(ids, unavailable("the leader returned no result for the partition"));
         answer.replicaElectionResults()
                 .forEach(topic -> topic.partitionResult()
                         .forEach(result -> outcomes.put(

@@ -31,7 +31,7 @@ final class TopicMutations {
             return proposals.propose(command);
         }
         return CompletableFuture.completedFuture(new Proposals.Answer.Failed(
-                Errors.THROTTLING_QUOTA_EXCEEDED, "the quota controller_mutation_rate is used up; try again later"));
+                Errors.THROTTLING_QUOTA_EXCEEDED, "the quota controller_mutation_rate is exceeded; try again later"));
     }
 
     /** Returns how many partitions a command creates or deletes; none if it is going to be refused. */

@@ -140,7 +140,7 @@ final class UncleanElection {
         String damaged = "the replica of " + id + " with the most records, on node " + node + ", has failed; ";
         if (chosen.isEmpty()) {
             return noLeader(damaged + "'barnabas partition recover " + id.topic() + ":" + id.partition()
-                    + "' continues with what can be read of it");
+                    + "' recovers its readable records");
         }
         if (!canHaveFailed()) {
             return noLeader(damaged + "the cluster can continue with it only after 'barnabas upgrade finish'");

@@ -39,7 +39,8 @@ public final class WaitingRecordsHandler
     @FunctionalInterface
     public interface Source {
         /** The source of a node that runs no schedulers. */
-        Source NONE = (_, _, _, _) -> CompletableFuture.failedFuture(new IOException("this node delivers no records"));
+        Source NONE = (_, _, _, _) ->
+                CompletableFuture.failedFuture(new IOException("this node does not deliver scheduled records"));
 
         CompletableFuture<Listing> list(UUID scheduleTopicId, byte @Nullable [] key, Place after, int limit);
     }

@@ -62,16 +62,16 @@ public record SurvivorRule(Map<Integer, ReplicaRemains> replicas) {
     public Optional<String> objection(int node) {
         ReplicaRemains chosen = replicas.get(node);
         if (chosen == null) {
-            return Optional.of("the replica of node " + node + " does not answer");
+            return Optional.of("the replica on node " + node + " does not respond");
         }
         int best = chosen.works() && chosen.keptOffsets() > 0 ? bestWorking().orElseThrow() : best().orElseThrow();
         ReplicaRemains other = on(best);
         if (!chosen.works() && other.works()) {
-            return Optional.of("the replica of node " + node + " has failed: "
-                    + chosen.failure().orElseThrow() + ". Choose node " + best + ", whose replica works");
+            return Optional.of("the replica on node " + node + " has failed: "
+                    + chosen.failure().orElseThrow() + ". Choose node " + best + ", whose replica is healthy");
         }
         return (other.works() ? BY_END : BY_KEPT_OFFSETS).compare(chosen, other) < 0
-                ? Optional.of("node " + best + " holds more than node " + node + ": choose it instead")
+                ? Optional.of("node " + best + " has more records than node " + node + ": choose that node instead")
                 : Optional.empty();
     }
 

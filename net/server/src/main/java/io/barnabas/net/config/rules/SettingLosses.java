@@ -74,7 +74,7 @@ public final class SettingLosses {
         losses.addAll(of(INHERITING_TOPICS, withBothPolicies(before), withBothPolicies(after)));
         if (!new Values(before).hasPolicy("delete") && new Values(after).hasPolicy("delete")) {
             losses.add("This turns on deletion for " + INHERITING_TOPICS
-                    + ": those with a retention of their own lose the records beyond it.");
+                    + ": topics with their own retention settings lose the records beyond that retention.");
         }
         return List.copyOf(losses);
     }
@@ -156,7 +156,7 @@ public final class SettingLosses {
             add(
                     Kind.REMOTE_RECORDS,
                     "This ends the backup of " + subject
-                            + ", and deletes its records that are only in the remote storage.");
+                            + ", and deletes the records that exist only in remote storage.");
         } else if (before.uploads() && !after.uploads()) {
             add(Kind.DURABILITY, "This pauses the uploads of " + subject + ": its new records have no backup.");
         }
@@ -174,7 +174,7 @@ public final class SettingLosses {
         }
         long intervalMs = after.of(DynamicKeys.STORAGE_BACKUP_INTERVAL_MS);
         if (intervalMs > before.of(DynamicKeys.STORAGE_BACKUP_INTERVAL_MS)) {
-            add(Kind.DURABILITY, "The backup can then lack the records of the last " + time(intervalMs) + ".");
+            add(Kind.DURABILITY, "The backup can then be missing the records of the last " + time(intervalMs) + ".");
         }
     }
 

@@ -75,13 +75,15 @@ interface IntakeRule {
             case ScheduleRequest.Invalid(String reason) -> Optional.of(reason);
             case ScheduleRequest _
             when headerCount > MAX_HEADERS ->
-                Optional.of("it has " + headerCount + " headers, and a scheduled record may have " + MAX_HEADERS);
+                Optional.of(
+                        "it has " + headerCount + " headers, but a scheduled record may have at most " + MAX_HEADERS);
             case ScheduleRequest.Deliver _
             when !isOpen ->
                 Optional.of(topic
                         + (config.isCopy()
                                 ? " is a copy of another topic, and clients cannot write to it"
-                                : " accepts no scheduled records, since its " + ScheduleTopics.ENABLE + " is false"));
+                                : " does not accept scheduled records, because its " + ScheduleTopics.ENABLE
+                                        + " is false"));
             case ScheduleRequest.Deliver deliver
             when deliver.dueMs() > nowMs && deliver.dueMs() - nowMs > maxDelayMs ->
                 Optional.of("it is due at " + Instant.ofEpochMilli(deliver.dueMs()) + ", and "

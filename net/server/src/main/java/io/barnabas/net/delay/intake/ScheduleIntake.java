@@ -88,7 +88,7 @@ public final class ScheduleIntake implements RecordValidator {
         BatchCheck.RecordFault first = faults.getFirst();
         return CompletableFuture.completedFuture(Optional.of(new AppendOutcome.Refused(
                 AppendRefusal.INVALID_BATCH,
-                "delayed delivery refused record " + first.index() + " of the batch: " + first.message(),
+                "delayed delivery rejected record " + first.index() + " of the batch: " + first.message(),
                 List.copyOf(faults))));
     }
 }

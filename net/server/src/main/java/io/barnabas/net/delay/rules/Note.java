@@ -123,7 +123,7 @@ public sealed interface Note {
                                     list(in, () -> new Refusal(in.getLong(), in.getLong(), Fields.text(in))));
                         case 3 -> new Carried(Scheduled.read(in));
                         case 4 -> new Checkpoint(Fields.text(in));
-                        default -> throw new IllegalArgumentException(note + " is of a later release");
+                        default -> throw new IllegalArgumentException(note + " was written by a later release");
                     });
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException(note + " is incomplete", e);

@@ -31,13 +31,15 @@ public record FindRequest(
     private static final int MAX_HEADERS = 16;
 
     public FindRequest {
-        Objects.requireNonNull(topic, "the search names no topic");
-        Objects.requireNonNull(keyFormat, "the search names no key format");
+        Objects.requireNonNull(topic, "the search specifies no topic");
+        Objects.requireNonNull(keyFormat, "the search specifies no key format");
         Objects.requireNonNull(options, "the search has no options");
         headers = List.copyOf(headers);
         require(key != null || !headers.isEmpty(), "a search needs a key or a header");
-        require(key == null || key.length() <= MAX_KEY_CHARS, "a key may have " + MAX_KEY_CHARS + " characters");
-        require(headers.size() <= MAX_HEADERS, "a search may name " + MAX_HEADERS + " headers");
+        require(
+                key == null || key.length() <= MAX_KEY_CHARS,
+                "a key may have at most " + MAX_KEY_CHARS + " characters");
+        require(headers.size() <= MAX_HEADERS, "a search may specify at most " + MAX_HEADERS + " headers");
         require(sinceMs <= untilMs, "the time range of the search ends before it begins");
         if (key != null) {
             keyFormat.bytes(key);

@@ -125,7 +125,8 @@ public record Findings(List<Match> records, List<Partition> partitions, long sca
     /** Returns why records may be missing; empty when the answer is complete. */
     public List<Omission> omissions() {
         Map<Problem, List<Integer>> byProblem = new LinkedHashMap<>();
-        Problem limit = new Problem(Reason.LIMIT, "the answer is full, and older records may match");
+        Problem limit =
+                new Problem(Reason.LIMIT, "the response has reached its size limit, and older records may also match");
         for (Partition one : partitions) {
             if (one.problem() != null || one.below() > 0) {
                 byProblem

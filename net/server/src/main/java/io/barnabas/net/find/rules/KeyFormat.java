@@ -30,7 +30,7 @@ public enum KeyFormat {
                 .filter(format -> format.name().equalsIgnoreCase(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "'" + name + "' is not a key format; expected one of " + Arrays.toString(values())));
+                        "'" + name + "' is not a valid key format; expected one of " + Arrays.toString(values())));
     }
 
     public boolean usesSchemas() {

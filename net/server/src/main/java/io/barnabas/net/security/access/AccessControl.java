@@ -131,8 +131,8 @@ public final class AccessControl {
         private void tell(Operation operation, ResourcePattern resource, Verdict verdict) {
             String what = caller.principal() + " may not " + operation + " " + resource;
             String why = switch (verdict) {
-                case Verdict.ByRule(AccessRule rule) -> "the rule is: " + rule;
-                case Verdict.NoRule ignored -> "no rule allows it";
+                case Verdict.ByRule(AccessRule rule) -> "the matching ACL is: " + rule;
+                case Verdict.NoRule ignored -> "no ACL allows it";
             };
             AUDIT.refused(what, remote, what + " from " + remote.getAddress().getHostAddress() + ": " + why);
         }

@@ -55,16 +55,16 @@ public final class AclBindings {
                 || !pattern.patternType().isSpecific()
                 || entry.operation() == AclOperation.ANY
                 || entry.permissionType() == AclPermissionType.ANY) {
-            return Optional.of("a rule names one kind of resource, one operation, and whether it allows or denies");
+            return Optional.of("an ACL must specify one resource type, one operation, and whether it allows or denies");
         }
         if (pattern.name().isEmpty()) {
-            return Optional.of("a rule names a resource, or * for all");
+            return Optional.of("an ACL must specify a resource name, or * for all");
         }
         if (pattern.resourceType() == ResourceType.CLUSTER && !pattern.name().equals(ResourcePattern.CLUSTER_NAME)) {
-            return Optional.of("the cluster's name in rules is " + ResourcePattern.CLUSTER_NAME);
+            return Optional.of("the cluster's resource name in ACLs is " + ResourcePattern.CLUSTER_NAME);
         }
         return entry.principal().indexOf(':') > 0 && !entry.principal().endsWith(":")
                 ? Optional.empty()
-                : Optional.of("'" + entry.principal() + "' is no principal: write User:name");
+                : Optional.of("'" + entry.principal() + "' is not a valid principal; expected User:name");
     }
 }

@@ -62,7 +62,7 @@ final class IssuerKeys implements VerificationKeyResolver {
             ask();
         }
         if (key == null) {
-            throw new UnresolvableKeyException("no key of " + published.getLocation() + " is that of the token");
+            throw new UnresolvableKeyException("no key at " + published.getLocation() + " matches the token");
         }
         return key.getKey();
     }
@@ -71,7 +71,7 @@ final class IssuerKeys implements VerificationKeyResolver {
         try {
             return selector.select(signature, keys);
         } catch (JoseException e) {
-            throw new UnresolvableKeyException("the token names no key that can be looked for", e);
+            throw new UnresolvableKeyException("the token does not identify its signing key", e);
         }
     }
 
@@ -97,7 +97,7 @@ final class IssuerKeys implements VerificationKeyResolver {
             keys = List.copyOf(published.getJsonWebKeys());
         } catch (IOException | JoseException | RuntimeException e) {
             LOG.warn(
-                    "{} does not tell the keys of its tokens; those from before count: {}",
+                    "cannot fetch the token signing keys from {}; using the previous keys: {}",
                     published.getLocation(),
                     e.toString());
         } finally {

@@ -139,7 +139,7 @@ public final class Kerberos {
         try {
             return new KerberosPrincipal(name);
         } catch (IllegalArgumentException e) {
-            throw new IOException("the Kerberos principal " + name + " is refused: " + Causes.message(e), e);
+            throw new IOException("the Kerberos principal " + name + " is rejected: " + Causes.message(e), e);
         }
     }
 
@@ -166,8 +166,9 @@ public final class Kerberos {
         Throwable root = Causes.root(failure);
         if (root instanceof GeneralSecurityException) {
             return new ExplainedSaslException(
-                    Causes.message(root) + ": the ticket was probably made with a key that the node does not have:"
-                            + " the keytab or the ticket is from before a change of the key, or the ticket is for another principal",
+                    Causes.message(root)
+                            + ": the ticket was probably encrypted with a key that the node does not have: the"
+                            + " keytab or the ticket predates a key change, or the ticket is for another principal",
                     failure);
         }
         // The JDK refuses a valid ticket of another service itself, without a failure of GSS-API beneath.
@@ -188,11 +189,12 @@ public final class Kerberos {
                 try {
                     client.setAuthorizedID(names.shortName(KerberosName.parse(client.getAuthenticationID())));
                 } catch (IOException | IllegalArgumentException e) {
-                    throw new ExplainedSaslException("sasl.kerberos.principal.to.local.rules give no user ("
-                            + defaultRealm
-                                    .map(realm -> "the default realm is " + realm)
-                                    .orElse("krb5.conf names no default realm")
-                            + "): " + Causes.message(e));
+                    throw new ExplainedSaslException(
+                            "sasl.kerberos.principal.to.local.rules do not map the principal to a user ("
+                                    + defaultRealm
+                                            .map(realm -> "the default realm is " + realm)
+                                            .orElse("krb5.conf has no default realm")
+                                    + "): " + Causes.message(e));
                 }
                 client.setAuthorized(true);
             }

@@ -153,7 +153,7 @@ public final class Login {
     public void choose(String mechanism, boolean bare) throws LoginFailedException {
         Optional<State.Known> before = state instanceof State.Known known ? Optional.of(known) : Optional.empty();
         if (before.isPresent() && !before.get().mechanism().equals(mechanism)) {
-            throw refused("a client that logs in again must use the same mechanism", null);
+            throw refused("a client that re-authenticates must use the same mechanism", null);
         }
         try {
             state = new State.Proving(
@@ -180,7 +180,7 @@ public final class Login {
         } catch (SaslException | SaslAuthenticationException e) {
             if (proving.mechanism().equals(Mechanisms.GSSAPI)) {
                 throw refused(
-                        "the Kerberos ticket is not accepted; the node's log says why (GSSAPI)",
+                        "the Kerberos ticket was rejected; see the node's log (GSSAPI)",
                         mechanisms.flatMap(Mechanisms::kerberos).orElseThrow().explained(e));
             }
             throw refused("user, password or token is wrong (" + proving.mechanism() + ")", e);
@@ -191,7 +191,7 @@ public final class Login {
         String principal = "User:" + proving.server().getAuthorizationID();
         if (proving.before().isPresent()
                 && !proving.before().get().principal().get().equals(principal)) {
-            throw refused("a client that logs in again must be the same user", null);
+            throw refused("a client that re-authenticates must be the same user", null);
         }
         boolean delegated =
                 proving.server().getNegotiatedProperty(ScramLoginModule.TOKEN_AUTH_CONFIG) instanceof String flag

@@ -98,7 +98,7 @@ public final class Tokens {
         try {
             question.token(new CheckedToken(question.tokenValue(), consumer.processToClaims(question.tokenValue())));
         } catch (InvalidJwtException | MalformedClaimException e) {
-            LOG.debug("a token is refused", e);
+            LOG.debug("a token was rejected", e);
             question.error("invalid_token", null, null);
         }
     }

@@ -40,7 +40,7 @@ public final class ConnectionQuotas {
                             Integer.valueOf(override.substring(colon + 1).strip()));
                 }
             } catch (UnknownHostException e) {
-                LOG.warn("{} in max.connections.per.ip.overrides is left out: the host is unknown", override);
+                LOG.warn("{} in max.connections.per.ip.overrides is ignored: the host is unknown", override);
             }
         }
         limits = new Limits(perAddress, resolved, Math.max(1, perSecond));
@@ -63,8 +63,8 @@ public final class ConnectionQuotas {
             REFUSALS.refused(
                     "connections above max.connections.per.ip",
                     connection.remoteAddress(),
-                    "closing the connection from " + connection.remoteAddress() + ": max.connections.per.ip allows it "
-                            + most);
+                    "closing the connection from " + connection.remoteAddress() + ": max.connections.per.ip allows "
+                            + most + " for this address");
             connection.close();
         }
         return count <= most;

@@ -93,7 +93,7 @@ class ClusterHandlersTest {
         return Caller.versions(ApiKeys.FIND_COORDINATOR)
                 .boxed()
                 .filter(version -> version > 0)
-                .map(version -> Arguments.of(version, 2, Errors.UNSUPPORTED_VERSION, "share groups"));
+                .map(version -> Arguments.of(version, 2, Errors.UNSUPPORTED_VERSION, "share group state"));
     }
 
     @ParameterizedTest

@@ -105,10 +105,10 @@ class FeaturesAndProducersTest {
     @ParameterizedTest
     @CsvSource({
         "barnabas.metadata.version, 1, NONE, ''",
-        "barnabas.metadata.version, 9, INVALID_UPDATE_VERSION, knows levels 1 to 8",
+        "barnabas.metadata.version, 9, INVALID_UPDATE_VERSION, supports levels 1 to 8",
         "barnabas.metadata.version, 0, INVALID_UPDATE_VERSION, level 0 is not supported",
         "metadata.version, 33, NONE, ''",
-        "metadata.version, 25, INVALID_UPDATE_VERSION, cannot go back to 25",
+        "metadata.version, 25, INVALID_UPDATE_VERSION, cannot be downgraded to 25",
         "group.version, 1, NONE, ''",
         "group.version, 2, INVALID_UPDATE_VERSION, its levels are 0 to 1",
         "streams.version, 0, NONE, ''",
@@ -135,7 +135,7 @@ class FeaturesAndProducersTest {
         int level = FeatureLevels.NEWEST;
         UpdateFeaturesResponseData refused = caller.call(handler, 2, Requests.upgrade(FeatureLevels.NAME, level));
         assertThat(refused.errorCode()).isEqualTo(Errors.INVALID_UPDATE_VERSION.code());
-        assertThat(refused.errorMessage()).contains("node 2 does not answer", "decommission 3");
+        assertThat(refused.errorMessage()).contains("node 2 does not respond", "decommission 3");
         assertThat(broker.quorum().image().featureLevel()).isEqualTo(1);
 
         broker.quorum().apply(new MetadataCommand.UnregisterNode(2));
@@ -156,6 +156,6 @@ class FeaturesAndProducersTest {
                 .isZero();
         assertThat(caller.call(handler, 2, Requests.upgrade(FeatureLevels.NAME, 1))
                         .errorMessage())
-                .contains("cannot go back to 1");
+                .contains("cannot be downgraded to 1");
     }
 }

@@ -156,7 +156,7 @@ class ConfigHandlersTest {
         assertThat(describe(NEWEST_DESCRIBE, Type.TOPIC, "missing", null).errorCode())
                 .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
         assertThat(describe(NEWEST_DESCRIBE, Type.BROKER, "2", null).errorMessage())
-                .contains("ask broker '2'");
+                .contains("send the request to broker '2'");
         assertThat(describe(NEWEST_DESCRIBE, Type.CLIENT_METRICS, "", null).errorCode())
                 .isEqualTo(Errors.INVALID_REQUEST.code());
         assertThat(describe(NEWEST_DESCRIBE, Type.BROKER, "", null).errorCode()).isEqualTo(Errors.NONE.code());
@@ -262,14 +262,14 @@ class ConfigHandlersTest {
         "BROKER, '', log.retention.hours, 3, INVALID_REQUEST, set log.retention.ms",
         "BROKER, '', retention.ms, 3, INVALID_REQUEST, did you mean log.retention.ms",
         "BROKER, '', message.max.bytes, 99999999, INVALID_REQUEST, buffers",
-        "BROKER, '', node.drained, true, INVALID_REQUEST, name the node",
+        "BROKER, '', node.drained, true, INVALID_REQUEST, specify a node",
         "BROKER, 1, max.connections, many, INVALID_REQUEST, whole number",
         "BROKER, 1, listener.name.a.ssl.client.auth, none, INVALID_REQUEST, node.properties",
-        "BROKER, 1, listener.name.A.ssl.keystore.location, other.pem, INVALID_REQUEST, small letters",
+        "BROKER, 1, listener.name.A.ssl.keystore.location, other.pem, INVALID_REQUEST, lower case",
         "BROKER, 1, listener.name.a.ssl.keystore.type, DER, INVALID_REQUEST, PKCS12",
         "BROKER, 1, ssl.keystore.location, other.pem, INVALID_REQUEST, listener.name.NAME",
-        "BROKER, '', listener.name.a.ssl.keystore.location, other.pem, INVALID_REQUEST, files of one node",
-        "BROKER, '', max.connections.per.ip, 0, INVALID_REQUEST, nobody could connect",
+        "BROKER, '', listener.name.a.ssl.keystore.location, other.pem, INVALID_REQUEST, files on one node",
+        "BROKER, '', max.connections.per.ip, 0, INVALID_REQUEST, no client could connect",
         "BROKER, '', max.connections.per.ip.overrides, somewhere, INVALID_REQUEST, host:number",
         "BROKER, '', group.consumer.assignment.interval.ms, 15001, INVALID_REQUEST, at most 15000",
         "BROKER, 1, group.streams.assignment.interval.ms, 15001, INVALID_REQUEST, group.streams.max.assignment",
@@ -277,7 +277,7 @@ class ConfigHandlersTest {
         "BROKER, 1, max.connections, 5, INVALID_REQUEST, upgrade finish",
         "BROKER_LOGGER, 1, kafka.server, INFO, INVALID_CONFIG, does not exist",
         "BROKER_LOGGER, 1, root, LOUD, INVALID_CONFIG, DEBUG",
-        "BROKER_LOGGER, 2, root, INFO, INVALID_REQUEST, ask broker",
+        "BROKER_LOGGER, 2, root, INFO, INVALID_REQUEST, send the request to broker",
         "CLIENT_METRICS, m, match, colour=red, INVALID_CONFIG, client_id",
         "CLIENT_METRICS, m, match, client_id=(, INVALID_CONFIG, EXPRESSION",
         "CLIENT_METRICS, m, match, client_id=((a{999}){999}){999}, INVALID_CONFIG, EXPRESSION",

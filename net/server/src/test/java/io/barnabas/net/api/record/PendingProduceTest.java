@@ -57,7 +57,7 @@ class PendingProduceTest {
         assertThat(quick).isCompletedWithValue(DONE);
         assertThat(slow.join()).isInstanceOfSatisfying(AppendOutcome.Refused.class, refused -> {
             assertThat(refused.reason()).isEqualTo(AppendRefusal.TIMED_OUT);
-            assertThat(refused.message()).contains("30 ms").contains("no majority answered");
+            assertThat(refused.message()).contains("30 ms").contains("no majority of the replicas responded");
         });
     }
 

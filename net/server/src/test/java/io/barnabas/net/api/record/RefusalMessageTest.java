@@ -39,8 +39,8 @@ class RefusalMessageTest {
     @Test
     void aProducerLearnsOnlyOfTheLargestTopicsThatItMayDescribe() {
         assertThat(RefusalMessage.of(FULL, Access.OPEN))
-                .isEqualTo("full. Its largest topics: salaries (3.0 GB), clicks (1.0 MB)");
-        assertThat(RefusalMessage.of(FULL, new Only("clicks"))).isEqualTo("full. Its largest topics: clicks (1.0 MB)");
+                .isEqualTo("full. Largest topics: salaries (3.0 GB), clicks (1.0 MB)");
+        assertThat(RefusalMessage.of(FULL, new Only("clicks"))).isEqualTo("full. Largest topics: clicks (1.0 MB)");
         assertThat(RefusalMessage.of(FULL, new Only("other"))).isEqualTo("full");
     }
 }

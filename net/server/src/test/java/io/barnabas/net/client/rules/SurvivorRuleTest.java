@@ -52,16 +52,16 @@ class SurvivorRuleTest {
     void noReplicaIsGivenUpForOneThatHoldsLess() {
         SurvivorRule rule = new SurvivorRule(Map.of(1, working(4, 900), 2, working(5, 700), 4, EMPTY));
         assertThat(rule.objection(2)).isEmpty();
-        assertThat(rule.objection(1)).get().asString().contains("node 2 holds more");
+        assertThat(rule.objection(1)).get().asString().contains("node 2 has more records");
         assertThat(rule.objection(4)).isPresent();
-        assertThat(rule.objection(3)).get().asString().contains("does not answer");
+        assertThat(rule.objection(3)).get().asString().contains("does not respond");
     }
 
     @Test
     void aDamagedReplicaIsNotGivenUpForAnEmptyOne() {
         SurvivorRule rule = new SurvivorRule(Map.of(1, ON_NEW_DISK, 2, damaged(3, 1_000, 10), 3, ON_NEW_DISK));
         assertThat(rule.best()).hasValue(2);
-        assertThat(rule.objection(1)).get().asString().contains("node 2 holds more");
+        assertThat(rule.objection(1)).get().asString().contains("node 2 has more records");
         assertThat(best(Map.of(1, ON_NEW_DISK, 2, NEVER_OPENED)))
                 .as("a node of an earlier release does not read its files")
                 .hasValue(2);
@@ -99,7 +99,7 @@ class SurvivorRuleTest {
         SurvivorRule rule =
                 new SurvivorRule(Map.of(1, damaged(-1, 0, 0), 2, damaged(5, 1_000, 800), 3, damaged(4, 900, 1)));
         assertThat(rule.best()).hasValue(3);
-        assertThat(rule.objection(2)).get().asString().contains("node 3 holds more");
+        assertThat(rule.objection(2)).get().asString().contains("node 3 has more records");
     }
 
     @Test

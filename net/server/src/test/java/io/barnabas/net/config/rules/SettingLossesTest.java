@@ -29,7 +29,7 @@ class SettingLossesTest {
             min.insync.replicas=3            | min.insync.replicas=2                             | from 3 to 2
             default.replication.factor=3     |                                                   | only 1 replica
                                              | log.flush.interval.ms=60000                       | the last 1 minute
-            remote.storage.enable=true       | remote.storage.enable=false                       | only in the remote storage
+            remote.storage.enable=true       | remote.storage.enable=false                       | only in remote storage
             remote.storage.enable=true       | remote.storage.enable=true remote.log.copy.disable=true | pauses the uploads
                                              | storage.backup.retention.ms=0                     | from the backup
                                              | storage.backup.interval.ms=3600000                | the last 1 hour

@@ -149,7 +149,7 @@ class ScheduleTest {
             assertThat(Note.in(entry(0, bytes))).contains(note);
         });
         assertThatThrownBy(() -> Note.in(entry(9, new byte[] {5})))
-                .hasMessageContaining("offset 9 is of a later release");
+                .hasMessageContaining("offset 9 was written by a later release");
         assertThatThrownBy(() -> Note.in(entry(9, new byte[] {1, 0}))).hasMessageContaining("incomplete");
     }
 

@@ -118,7 +118,8 @@ public final class AvroParser implements SchemaParser {
     private static void validateName(String name) throws SchemaException {
         if (!NameValidator.UTF_VALIDATOR.validate(name).isOK()) {
             throw new SchemaException("The Avro schema is invalid: \"" + Excerpt.of(name)
-                    + "\" is no name. A name has letters, digits and _, and does not begin with a digit");
+                    + "\" is not a valid name. A name consists of letters, digits and _, and does not start with a"
+                    + " digit");
         }
     }
 

@@ -148,8 +148,8 @@ final class Compatibility {
                             path + ": the reader's " + Excerpt.of(reader) + " has " + reader.getFixedSize()
                                     + " bytes, the writer's " + writer.getFixedSize();
                         case MISSING_ENUM_SYMBOLS ->
-                            path + ": the reader's " + Excerpt.of(reader) + " has no default and lacks the symbols "
-                                    + Excerpt.of(found.getMessage());
+                            path + ": the reader's " + Excerpt.of(reader)
+                                    + " has no default and is missing the symbols " + Excerpt.of(found.getMessage());
                         default -> mismatch(reader, writer, path);
                     });
         }

@@ -71,7 +71,7 @@ final class PayloadDecoder {
         } catch (EOFException e) {
             throw new SchemaException(path + ": the payload ends within " + Excerpt.of(type), e);
         } catch (IOException | IllegalArgumentException e) {
-            throw new SchemaException(path + ": the bytes are no valid " + Excerpt.of(type), e);
+            throw new SchemaException(path + ": the bytes are not a valid " + Excerpt.of(type), e);
         }
     }
 

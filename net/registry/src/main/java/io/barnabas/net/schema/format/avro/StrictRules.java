@@ -42,8 +42,8 @@ final class StrictRules {
         JsonNode value = Accessor.defaultValue(field);
         return value == null || fits(field.schema(), value)
                 ? check(field.schema())
-                : Optional.of("the default " + Excerpt.of(value) + " of field " + Excerpt.of(field.name()) + " is no "
-                        + Excerpt.of(field.schema()));
+                : Optional.of("the default " + Excerpt.of(value) + " of field " + Excerpt.of(field.name())
+                        + " is not a valid " + Excerpt.of(field.schema()));
     }
 
     private static <T> Optional<String> first(List<T> items, Function<T, Optional<String>> check) {
@@ -62,7 +62,7 @@ final class StrictRules {
                         .allMatch(name ->
                                 NameValidator.UTF_VALIDATOR.validate(name).isOK()))
                 .map(names -> "the namespace " + Excerpt.of(names)
-                        + " is not names of letters, digits and _ with dots between");
+                        + " is not valid; expected names of letters, digits and _, separated by dots");
     }
 
     private static boolean fits(Schema type, JsonNode value) {

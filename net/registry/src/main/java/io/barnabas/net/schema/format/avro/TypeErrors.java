@@ -76,7 +76,7 @@ final class TypeErrors {
             return type + " is a logical type; write {\"type\": \"" + underlying + "\", \"logicalType\": " + type + "}";
         }
         return "the \"type\" of an object is " + Excerpt.of(type)
-                + "; expected a primitive type, record, enum, fixed, array or map. A union or the name of a type stands without"
-                + " {\"type\": ...} around it";
+                + "; expected a primitive type, record, enum, fixed, array or map. Write a union or the name"
+                + " of a type without {\"type\": ...} around it";
     }
 }

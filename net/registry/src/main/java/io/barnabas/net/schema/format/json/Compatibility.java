@@ -276,7 +276,8 @@ final class Compatibility implements Inclusion {
             }
         }
         return Causes.of(
-                        reader.location.child(keyword), "no branch takes each " + kind.type + " that the writer allows")
+                        reader.location.child(keyword),
+                        "no branch accepts every " + kind.type + " that the writer allows")
                 .add(nearest);
     }
 

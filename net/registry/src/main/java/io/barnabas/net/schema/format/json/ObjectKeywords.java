@@ -88,8 +88,8 @@ final class ObjectKeywords {
         if (!causes.isEmpty() && read.isEmpty()) {
             return Causes.of(
                     reader.location.child(ADDITIONAL),
-                    "the reader lacks the writer's property " + Json.quote(name)
-                            + " and does not take it as an additional one");
+                    "the reader does not have the writer's property " + Json.quote(name)
+                            + " and does not allow it as an additional property");
         }
         return causes;
     }
@@ -150,8 +150,9 @@ final class ObjectKeywords {
                     && !inclusion.causes(written, read).isEmpty()) {
                 causes.add(
                         reader.location.child(ADDITIONAL),
-                        "the reader lacks the writer's pattern " + Json.quote(pattern)
-                                + " and does not take its properties as additional ones; other patterns are not checked for them");
+                        "the reader does not have the writer's pattern " + Json.quote(pattern)
+                                + " and does not allow its properties as additional properties; other patterns are"
+                                + " not checked for them");
             }
         });
         return causes;

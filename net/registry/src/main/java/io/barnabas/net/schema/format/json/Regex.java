@@ -89,7 +89,7 @@ final class Regex {
         budget.spend(WorkBudget.STEP);
         if (linear == null && backtracking == null) {
             throw new WorkBudget.Exceeded(
-                    "the pattern " + Json.quote(text) + " uses \\Q or (?x), which JSON Schema lacks");
+                    "the pattern " + Json.quote(text) + " uses \\Q or (?x), which JSON Schema does not support");
         }
         try {
             if (linear != null) {

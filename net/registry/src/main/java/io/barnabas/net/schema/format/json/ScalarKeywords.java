@@ -28,7 +28,7 @@ final class ScalarKeywords {
                 .collect(Collectors.joining(", "));
         return missing.isEmpty()
                 ? new Causes()
-                : Causes.of(at, "the reader's enum or const lacks " + Json.excerpt(missing));
+                : Causes.of(at, "the reader's enum or const is missing " + Json.excerpt(missing));
     }
 
     static Causes numbers(Node writer, Node reader) {

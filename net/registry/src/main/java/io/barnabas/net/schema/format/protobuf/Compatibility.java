@@ -95,7 +95,7 @@ final class Compatibility {
             }
             Descriptor reader = byName.get(writer.getName());
             if (reader == null) {
-                report(writer.getFullName(), "the reader lacks this message");
+                report(writer.getFullName(), "the reader does not have this message");
             } else {
                 enqueue(reader, writer);
             }
@@ -116,7 +116,7 @@ final class Compatibility {
             if (read != null) {
                 compareFields(read, written);
             } else if (written.isRequired()) {
-                report(path(written), "the reader lacks this required field");
+                report(path(written), "the reader does not have this required field");
             }
             FieldDescriptor namesake = reader.findFieldByName(written.getName());
             if (namesake != null && namesake.getNumber() != written.getNumber()) {
@@ -131,7 +131,7 @@ final class Compatibility {
         }
         for (FieldDescriptor read : reader.getFields()) {
             if (read.isRequired() && writer.findFieldByNumber(read.getNumber()) == null) {
-                report(path(read), "the reader requires this field, and the writer lacks it");
+                report(path(read), "the reader requires this field, and the writer does not have it");
             }
         }
         findLostMembers(reader, writer);
@@ -148,8 +148,8 @@ final class Compatibility {
                     .filter(field -> reader.findFieldByNumber(field.getNumber()) == null)
                     .toList();
             if (lost.size() < oneof.getFieldCount() || names.contains(oneof.getName())) {
-                lost.forEach(
-                        field -> report(path(field), "the reader lacks this member of the oneof " + oneof.getName()));
+                lost.forEach(field ->
+                        report(path(field), "the reader does not have this member of the oneof " + oneof.getName()));
             }
         }
     }

@@ -234,7 +234,7 @@ final class DescriptorCompiler {
         }
         Object value = type == FieldDescriptorProto.Type.TYPE_ENUM ? literal : Literals.parse(type, literal);
         if (value == null) {
-            throw new SchemaException(path + ": the default " + literal + " is no " + Literals.typeName(type));
+            throw new SchemaException(path + ": the default " + literal + " is not a valid " + Literals.typeName(type));
         }
         return value instanceof ByteString bytes ? TextFormat.escapeBytes(bytes) : Literals.format(type, value);
     }

@@ -73,7 +73,8 @@ final class PayloadCodec {
 
     private static Descriptor select(List<Descriptor> messages, int index, String owner) throws SchemaException {
         if (index < 0 || index >= messages.size()) {
-            throw new SchemaException("The record has the message index " + index + ", which " + owner + " lacks");
+            throw new SchemaException(
+                    "The record has the message index " + index + ", which does not exist in " + owner);
         }
         return messages.get(index);
     }

@@ -110,7 +110,7 @@ final class ProtoText {
         int end = text.indexOf("*/", start + 2);
         if (end < 0) {
             long line = text.substring(0, start + 1).lines().count();
-            throw new SchemaException("The comment that begins in line " + line + " has no end");
+            throw new SchemaException("The comment that starts on line " + line + " is not closed");
         }
         return end + 2;
     }

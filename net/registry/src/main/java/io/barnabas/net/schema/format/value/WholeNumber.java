@@ -45,7 +45,7 @@ public final class WholeNumber {
     }
 
     private static IllegalArgumentException invalid(String name, String text, long min, long max) {
-        return new IllegalArgumentException(name + "=" + text + " is no whole number"
+        return new IllegalArgumentException(name + "=" + text + " is not a whole number"
                 + (min == Long.MIN_VALUE ? "" : " from " + min + " to " + max));
     }
 }

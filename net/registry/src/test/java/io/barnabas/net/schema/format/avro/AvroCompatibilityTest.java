@@ -30,7 +30,7 @@ class AvroCompatibilityTest {
                         "$.lines[*].count: the reader's int cannot read the writer's long",
                         "$.lines[*].note: the reader's union [null, int] has no branch for the writer's string",
                         "$.lines[*].price: the reader's field has no default, and the writer does not have the field",
-                        "$.lines[*].unit: the reader's enum Unit has no default and lacks the symbols [LB]");
+                        "$.lines[*].unit: the reader's enum Unit has no default and is missing the" + " symbols [LB]");
     }
 
     @Test

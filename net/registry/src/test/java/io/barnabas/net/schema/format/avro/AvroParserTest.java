@@ -78,7 +78,7 @@ class AvroParserTest {
             'int' 'int'                                                          | invalid
             'Missing'                                                            | Missing
             {'type':'record','name':'R','fields':[{'name':'a','type':'x.Gone'}]} | x.Gone
-            {'type':'record','name':'R','fields':[{'name':'a-b','type':'int'}]}  | "a-b" is no name
+            {'type':'record','name':'R','fields':[{'name':'a-b','type':'int'}]}  | "a-b" is not a valid name
             {'type':'enum','name':'E','symbols':[1]}                             | invalid
             ['int','int']                                                        | Duplicate
             {'type':'fixed','name':'F','size':-1}                                | invalid

@@ -132,10 +132,10 @@ class AvroPayloadTest {
             {'type':'array','items':'null'}                | feffffffff7f | more than 10600 values
             {'type':'map','values':'int'}                  | feffffff07   | ends within
             ['null','int']                                 | 04           | branch 2
-            'int'                                          | ffffffffffff | no valid int
+            'int'                                          | ffffffffffff | not a valid int
             'int'                                          | 0000         | left after the end
-            {'type':'bytes','logicalType':'big-decimal'}   | feffffff07   | no valid
-            {'type':'bytes','logicalType':'big-decimal'}   | 0201feffffff07 | no valid
+            {'type':'bytes','logicalType':'big-decimal'}   | feffffff07   | not a valid
+            {'type':'bytes','logicalType':'big-decimal'}   | 0201feffffff07 | not a valid
             """)
     void refusesBrokenPayloads(String schema, String hex, String message) {
         assertThatThrownBy(() -> decode(schema, hex))

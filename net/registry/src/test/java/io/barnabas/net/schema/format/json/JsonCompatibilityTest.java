@@ -21,7 +21,7 @@ class JsonCompatibilityTest {
             {'type':'integer'}        | {'type':'number'}            | #/type: the writer allows number
             {'type':'string'}         | {'type':['null','string']}   | the writer allows null
             false                     | {'type':'null'}              | allows no value
-            {'const':1.0}             | {'enum':[1,'a']}             | lacks "a"
+            {'const':1.0}             | {'enum':[1,'a']}             | is missing "a"
             {'type':'string','enum':['a']} | {'type':'string'}       | no such list
             {'maximum':5}             | {'maximum':5.5}              | maximum 5, and the writer has 5.5
             {'exclusiveMinimum':1}    | {'minimum':1}                | #/exclusiveMinimum
@@ -38,7 +38,7 @@ class JsonCompatibilityTest {
             {'required':['a']}        | {}                           | requires "a"
             {'minProperties':2}       | {'minProperties':1}          | #/minProperties
             {'properties':{'a':{'type':'null'}}} | {'properties':{'b':{}}} | #/properties/a: the reader adds this property
-            {'additionalProperties':false} | {'properties':{'a':{}},'additionalProperties':false} | lacks the writer's property "a"
+            {'additionalProperties':false} | {'properties':{'a':{}},'additionalProperties':false} | does not have the writer's property "a"
             {'additionalProperties':{'const':1}} | {'properties':{'a':{'type':'number'}},'additionalProperties':{'const':1}} | property "a"
             {'patternProperties':{'^a':{'const':1}}} | {'patternProperties':{'^a':{'enum':[1,2]}}} | #/patternProperties/^a/enum
             {'patternProperties':{'^a':{}},'additionalProperties':false} | {'patternProperties':{'^a':{},'^b':{'const':1}},'additionalProperties':false} | pattern "^b"
@@ -47,7 +47,7 @@ class JsonCompatibilityTest {
             {'dependencies':{'a':{'maxProperties':1}}} | {}          | #/dependencies/a/maxProperties
             {'type':'string'}         | {'oneOf':[{'type':'null'},{'type':'string'}]} | the writer allows null
             {'oneOf':[{'const':1},{'const':2}]} | {'anyOf':[{'const':2},{'const':1}]} | only one branch
-            {'anyOf':[{'const':1}]}   | {'anyOf':[{'const':2},{'const':1}]} | #/anyOf: no branch takes each integer
+            {'anyOf':[{'const':1}]}   | {'anyOf':[{'const':2},{'const':1}]} | #/anyOf: no branch accepts every integer
             {'allOf':[{'minimum':1},{'maximum':2}]} | {'allOf':[{'maximum':3}]} | #/allOf/0/minimum
             {'not':{'type':'number'}} | {'not':{'type':'integer'}}   | #/not
             {'if':{'minimum':1},'then':{'maximum':2}} | {'if':{'minimum':1},'then':{'maximum':3}} | #/then/maximum
@@ -80,7 +80,7 @@ class JsonCompatibilityTest {
         String text = "{'items':{'$ref':'unit.json'}}";
         assertThat(parse(text, "unit.json", "{'enum':['kg']}")
                         .incompatibilities(parse(text, "unit.json", "{'enum':['kg','lb']}")))
-                .containsExactly("unit.json#/enum: the reader's enum or const lacks \"lb\"");
+                .containsExactly("unit.json#/enum: the reader's enum or const is missing \"lb\"");
     }
 
     @Test

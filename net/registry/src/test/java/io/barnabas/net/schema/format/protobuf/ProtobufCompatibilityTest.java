@@ -50,7 +50,7 @@ class ProtobufCompatibilityTest {
             map<int32, A> a = 1;         | map<int32, B> a = 1;          | cannot be read as map<int32, B>
             map<int32, A> a = 1;         | repeated A a = 1;             | cannot be read as A
             message N {}                 | message O {} message N {}     |
-            message N {}                 | enum N { X = 0; }             | M.N: the reader lacks this message
+            message N {}                 | enum N { X = 0; }             | M.N: the reader does not have this message
             message N { int32 a = 1; }   | message N { string a = 1; }   | M.N.a (field 1)
             enum N { X = 0; W = 1; }     | enum N { V = 0; }             |
             enum N { X = 0; }            | int32 a = 1;                  |
@@ -61,9 +61,9 @@ class ProtobufCompatibilityTest {
             oneof o { int32 a = 1; int32 b = 2; }     | oneof p { int32 a = 1; int32 b = 2; }     |
             oneof o { int32 a = 1; int32 b = 2; }     | int32 a = 1; repeated int32 b = 2;        |
             oneof o { int32 a = 1; int32 b = 2; }     | int32 c = 3;                              |
-            oneof o { int32 a = 1; int32 b = 2; }     | oneof o { int32 a = 1; }                  | M.b (field 2): the reader lacks this member
-            oneof o { int32 a = 1; int32 b = 2; }     | int32 a = 1;                              | lacks this member of the oneof o
-            oneof o { int32 a = 1; }                  | oneof o { int32 c = 3; }                  | lacks this member of the oneof o
+            oneof o { int32 a = 1; int32 b = 2; }     | oneof o { int32 a = 1; }                  | M.b (field 2): the reader does not have this member
+            oneof o { int32 a = 1; int32 b = 2; }     | int32 a = 1;                              | does not have this member of the oneof o
+            oneof o { int32 a = 1; }                  | oneof o { int32 c = 3; }                  | does not have this member of the oneof o
             oneof o { int32 a = 1; }                  | oneof p { string a = 1; }                 | int32 cannot be read as string
             int32 a = 1; int32 b = 2;                 | oneof o { int32 a = 1; int32 b = 2; }     | M.o: the reader's oneof keeps only one of a, b
             oneof o { int32 a = 1; } int32 b = 2;     | oneof o { int32 a = 1; int32 b = 2; }     | keeps only one of a, b
@@ -77,7 +77,7 @@ class ProtobufCompatibilityTest {
     @CsvSource(delimiter = '|', textBlock = """
             optional int32 a = 1;  | optional int32 a = 1 [default = 4]; extensions 5; |
             optional int32 a = 1;  | optional int32 a = 1; required int32 b = 2;       | M.b (field 2): the reader requires this field
-            required int32 a = 1;  | optional int32 b = 2;                             | M.a (field 1): the reader lacks this required
+            required int32 a = 1;  | optional int32 b = 2;                             | M.a (field 1): the reader does not have this required
             required int32 a = 1;  | optional int32 a = 1;                             | required for the writer and optional for
             required string a = 1; | optional string a = 1;                            |
             optional group G = 1 { optional int32 a = 1; } | optional int32 b = 2;     |
@@ -91,7 +91,7 @@ class ProtobufCompatibilityTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             message A {} message B {}  | message B {} message C {} message A {} |
-            message A {} message B {}  | message A {}                           | B: the reader lacks this message
+            message A {} message B {}  | message A {}                           | B: the reader does not have this message
             package a; message A {}    | package b; message A {}                | package: the writer's is "a", the reader's "b"
             message A {} service S {}  | syntax = "proto3"; message A {}        |
             """)

@@ -122,8 +122,8 @@ class ProtobufPayloadTest {
     @CsvSource(delimiter = '|', textBlock = """
             ''                         | complete message indexes
             01                         | negative count
-            0204                       | index 2, which the schema lacks
-            feffffff0f0000             | index 0, which shop.Count lacks
+            0204                       | index 2, which does not exist in the schema
+            feffffff0f0000             | index 0, which does not exist in shop.Count
             0008                       | cannot be read as shop.Count
             020212ffffffff07           | cannot be read as shop.Order
             02021a0a08ffffffffffffffff7f | cannot be read as shop.Order

@@ -57,7 +57,7 @@ class ProtobufRefusalTest {
             enum E { reserved 1; A = 0; B = 1; }                | E.B: the number 1 is reserved
             enum E {}                                           | an enum needs a value
             service S { rpc Call (In) returns (In); }           | S.Call: the type In is not defined
-            /* open                                             | begins in line 2 has no end
+            /* open                                             | starts on line 2 is not closed
             """)
     void invalidProto3(String declarations, String reason) {
         assertThatThrownBy(() -> parse(proto3(declarations)))
@@ -71,7 +71,7 @@ class ProtobufRefusalTest {
             edition = "2023"; message M {}                                    | editions are not supported
             {"type": "record"}                                                | Syntax error
             nonsense                                                          | neither .proto text nor a FileDescriptorProto
-            message M { optional int32 a = 1 [default = 2147483648]; }        | M.a: the default 2147483648 is no int32
+            message M { optional int32 a = 1 [default = 2147483648]; }        | M.a: the default 2147483648 is not a valid int32
             message M { extensions 5; } extend M { optional int32 a = 6; }    | does not declare 6 as an extension number
             message M { extensions 5; } extend M { optional group G = 5 {} }  | A group as an extension is not supported
             """)
