@@ -5,6 +5,7 @@ import io.barnabas.cli.records.Decoder;
 import io.barnabas.cli.records.Decoding;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.Causes;
 import io.barnabas.net.share.rules.LetterNotes;
@@ -37,7 +38,8 @@ import picocli.CommandLine.Spec;
         name = "redrive",
         description = {
             "Write the dead letters of a share group back to their original partitions as new records.",
-            "Each dead letter is sent only once, even if you run the command again."
+            "Running the command again skips the dead letters that were already redriven. After a failed or"
+                    + " interrupted run, some dead letters may be written twice."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -101,12 +103,14 @@ final class GroupRedriveCommand implements Runnable {
             });
             send(letters, batch, producer, sources);
         }
-        out.println(dryRun ? sent + " dead letters would be redriven" : sent + " dead letters were redriven");
+        out.println(
+                Counts.of(sent, "dead letter") + (dryRun ? " would be" : sent == 1 ? " was" : " were") + " redriven");
         if (output.isJson()) {
             Output.json(spec.commandLine().getOut(), new Document(dryRun, sent, gone));
         }
         if (gone > 0) {
-            throw new CommandFailedException(gone + " dead letters refer to deleted records and cannot be redriven");
+            throw new CommandFailedException(
+                    Counts.of(gone, "dead letter") + " cannot be redriven, because the original records were deleted");
         }
     }
 

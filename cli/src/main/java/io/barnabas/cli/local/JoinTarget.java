@@ -83,7 +83,7 @@ public record JoinTarget(HostPort address, NodeContact contact, String clusterId
         }
         if (!isOnLoopback && site.isLoopback()) {
             throw new CommandFailedException("the nodes of the cluster at " + address
-                    + " could not reach a node on loopback. Specify this machine's address with --host " + ownAddress
+                    + " could not reach a node on loopback. To use this machine's address, add --host " + ownAddress
                     + (secure ? ", with a join token for that host" : " --insecure"));
         }
     }

@@ -117,7 +117,7 @@ final class QuorumBootstrapCommand implements Runnable {
         if (cluster.isSecure()) {
             out.println("user admin:        " + cluster.clientSettings()
                     + (KnownClusters.find(cluster.bootstrap()).isPresent()
-                            ? ", which commands on this machine use automatically"
+                            ? ", which your commands use automatically for these bootstrap servers"
                             : "; pass this file with --client-config"));
         }
         out.println("ports:             " + cluster.ports());
