@@ -248,7 +248,7 @@ class ContainerStartTest extends ContainerFixture {
     @Test
     void passwordsOfStoresComeFromFiles() throws Exception {
         String variable = "KAFKA_SSL_KEY_CREDENTIALS=key";
-        assertThat(start(variable).refusal()).contains("KAFKA_SSL_KEY_CREDENTIALS names");
+        assertThat(start(variable).refusal()).contains("KAFKA_SSL_KEY_CREDENTIALS refers to");
 
         write("etc/kafka/secrets/key", "a\\b\r\n");
 

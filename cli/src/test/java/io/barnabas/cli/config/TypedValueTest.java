@@ -35,7 +35,7 @@ class TypedValueTest {
     @CsvSource({
         "retention.ms, soon, not a valid duration such as 30s",
         "segment.bytes, much, not a valid amount; expected a value such as 1000000",
-        "segment.bytes, 0.3, no whole number"
+        "segment.bytes, 0.3, not a whole number"
     })
     void theMessageNamesSpellingsThatWork(String key, String typed, String message) {
         assertThatThrownBy(() -> TypedValue.of(key, typed))

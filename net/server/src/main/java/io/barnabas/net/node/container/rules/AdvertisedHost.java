@@ -59,7 +59,7 @@ record AdvertisedHost(Address address, boolean isPortAssumed) {
             return "[" + host + "]";
         }
         if (!host.matches("[A-Za-z0-9._-]+|\\[[0-9A-Fa-f.:]+]")) {
-            throw new RefusalException(settings.variableOf(HOST) + " is '" + host
+            throw new RefusalException(settings.variableOf(HOST) + " gives '" + host
                     + "', which is not a valid host; expected a name or an address, without a port");
         }
         return host;
