@@ -185,7 +185,7 @@ class FindCommandsTest {
         assertThat(succeed("find accounts 4711 --decode -f %k=%s,").out()).isEqualTo("4711=long,4711=int,");
         assertThat(http("topic=accounts&key=4711&limit=1").body())
                 .contains("\"keyJson\":\"4711\"", "\"value\":\"long\"", "\"reason\":\"limit\"", "\"continue\":\"0:1\"");
-        assertThat(run("find accounts anna --key-format schema").err()).contains("not a version of subject");
+        assertThat(run("find accounts anna --key-format schema").err()).contains("no version of subject");
     }
 
     @Test

@@ -157,7 +157,7 @@ class ClusterRestoreTest {
             fresh.write(PAID, System.currentTimeMillis(), "later");
             fresh.awaitUploaded(PAID);
             assertThat(fresh.restore(store).err())
-                    .contains("has topics _schemas, orders, paid, prices, scratch already");
+                    .contains("already has topics _schemas, orders, paid, prices, scratch");
             assertThat(contents(source)).isEqualTo(backup);
             assertThat(Run.of("restore", store.toString(), "--dry-run", "--quick")
                             .err())

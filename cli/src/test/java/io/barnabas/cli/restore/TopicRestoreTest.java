@@ -114,7 +114,7 @@ class TopicRestoreTest {
         cluster.commit("busy", gone, 1);
         cluster.awaitUploaded(gone);
         OneNode.awaitBackup(store);
-        assertThat(cluster.restore(store, "--topic", "gone").err()).contains("has topic gone already", "--as");
+        assertThat(cluster.restore(store, "--topic", "gone").err()).contains("already has topic gone", "--as");
         cluster.write(gone, System.currentTimeMillis(), "last");
         List<String> records = cluster.read(gone);
         delete(gone, 3);

@@ -114,7 +114,7 @@ class SchemaCommandsTest {
 
         assertThat(failed("no\n", "schema delete a/ü+-value --permanent")).contains("nothing was changed");
         assertThat(done("a/ü+-value\n", "schema delete a/ü+-value --version latest --permanent"))
-                .contains("Deleted version 2");
+                .contains("Permanently deleted version 2");
         done("schema delete a/ü+-value");
         assertThat(done("schema list --prefix a/")).contains("(none)");
         assertThat(done("schema list --prefix a/ --deleted")).contains("true");
