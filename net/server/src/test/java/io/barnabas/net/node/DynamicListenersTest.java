@@ -115,7 +115,7 @@ class DynamicListenersTest {
         assertThatThrownBy(() -> alter(OpType.SET, STORE, store("expired", Duration.ofMinutes(-1))))
                 .hasMessageContaining("not currently valid");
         assertThatThrownBy(() -> alter(OpType.SET, STORE.replace("outer", "otuer"), "a.pem"))
-                .hasMessageContaining("it has OUTER, SSL");
+                .hasMessageContaining("its TLS listeners are: OUTER, SSL");
     }
 
     @Test
