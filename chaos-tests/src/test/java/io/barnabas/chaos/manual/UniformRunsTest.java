@@ -256,7 +256,7 @@ class UniformRunsTest {
                 .forEach(line -> {
                     Result result = run(line);
                     softly.assertThat(result.exit()).as(line).isEqualTo(1);
-                    softly.assertThat(result.err()).as(line).containsPattern("(?i)may not|authoriz|takes DELETE");
+                    softly.assertThat(result.err()).as(line).containsPattern("(?i)may not|authoriz|requires DELETE");
                 }));
     }
 
