@@ -1,4 +1,4 @@
-# The manual is docs/kubernetes.md.
+# The manual is docs/operate/kubernetes.md.
 
 # Number of nodes. Pod NAME-N is node N. An upgrade that lowers it first moves all replicas off the nodes that go away.
 replicas: 3

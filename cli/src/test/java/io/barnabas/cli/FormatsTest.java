@@ -41,7 +41,7 @@ class FormatsTest {
     @Test
     void theManualNamesEveryFormat() throws IOException {
         Map<String, Set<Integer>> told = new TreeMap<>();
-        for (MatchResult row : all(ROW, Files.readString(ROOT.resolve("docs/upgrades.md")))) {
+        for (MatchResult row : all(ROW, Files.readString(ROOT.resolve("docs/reference/formats.md")))) {
             told.computeIfAbsent(row.group(1), name -> new HashSet<>()).addAll(numbers(row.group(2)));
         }
         Map<String, Set<Integer>> written = new TreeMap<>();
@@ -59,7 +59,7 @@ class FormatsTest {
         told.forEach((name, numbers) -> written.get(name).removeAll(numbers));
         written.values().removeIf(Set::isEmpty);
         assertThat(written)
-                .as("numbers that the table 'Formats' of docs/upgrades.md lacks")
+                .as("numbers that the table 'Formats' of docs/reference/formats.md lacks")
                 .isEmpty();
     }
 

@@ -34,7 +34,7 @@ class ConfigurationParserTest {
 
     @Test
     void theExampleOfTheManualIsApplied() throws IOException {
-        String manual = Files.readString(Path.of("../docs/configuration-as-code.md"));
+        String manual = Files.readString(Path.of("../docs/reference/configuration-file.md"));
         String example = manual.substring(manual.indexOf("```yaml\n") + 8, manual.indexOf("...\n```") + 4);
         Configuration file = FakeCluster.parse(example).configuration();
 
