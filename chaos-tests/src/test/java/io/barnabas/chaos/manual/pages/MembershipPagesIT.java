@@ -19,11 +19,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class MembershipPagesIT {
 
     private static final String CREATE_ORDERS =
-            "barnabas topic create orders --partitions 4; seq 1000 | barnabas produce orders";
+            "barnabas topic create orders --partitions 4; seq 1000 | sed 's/.*/&:&/' | barnabas produce orders --key-separator :";
     private static final String READ_ORDERS = "kcat -b node1:9092 -C -t orders -e -q";
 
-    /** Automatic moves would race with the commands of the pages, and change what they print. */
-    private static final String NO_AUTOMATIC_MOVES = "balance.mode=off";
+    /** Automatic moves would race with the commands of the pages, and a nearly full disk of this host would change the plans. */
+    private static final String NO_AUTOMATIC_MOVES = "balance.mode=off\nbalance.disk.max.percent=100";
 
     @Test
     @TestsPage({"operate/add-a-node.md", "operate/remove-a-node.md"})
@@ -48,7 +48,9 @@ class MembershipPagesIT {
         remove.next("node list").anyNumbers().on("node1");
 
         node1.await("barnabas status");
-        assertThat(node1.run("barnabas quorum status")).contains("node4").doesNotContain("listener");
+        assertThat(node1.run("barnabas quorum status"))
+                .containsPattern("(?m)^4 +(voter|leader)")
+                .doesNotContain("listener");
         assertThat(node1.run(READ_ORDERS)).hasLineCount(1000);
     }
 
