@@ -23,8 +23,6 @@ final class BalanceMetrics {
 
     private static final Progress NO_RUN = new Progress(false, 0, 0, 0, 0, 0, 0, 0);
     private static final Moves NO_MOVES = new Moves(0, 0, 0, Map.of(), List.of());
-    private static final String STATE = "state";
-    private static final String REASON = "reason";
 
     private BalanceMetrics() {}
 
@@ -45,15 +43,13 @@ final class BalanceMetrics {
 
     private static List<MetricSnapshot> of(Optional<Mode> mode, Optional<BalanceReport> report, List<Move> history) {
         List<MetricSnapshot> all = new ArrayList<>();
-        Family modes = new Family("barnabas_balance_mode", "1 for the balance.mode that is in force", "mode");
+        Family modes = new Family(Metric.BALANCE_MODE);
         for (Mode one : Mode.values()) {
             modes.add(mode.equals(Optional.of(one)) ? 1 : 0, label(one));
         }
-        all.add(modes.gauge());
+        all.add(modes.snapshot());
         all.add(Family.gauge(
-                "barnabas_balance_round_timestamp_seconds",
-                "Time of the round that the balancer's metrics come from",
-                report.map(BalanceReport::atMs).orElse(0L) / 1_000.0));
+                Metric.BALANCE_ROUND, report.map(BalanceReport::atMs).orElse(0L) / 1_000.0));
         all.add(moves(
                 report.map(BalanceReport::moving).orElse(NO_MOVES),
                 report.map(BalanceReport::planned).orElse(NO_MOVES)));
@@ -64,32 +60,30 @@ final class BalanceMetrics {
     }
 
     private static MetricSnapshot moves(Moves moving, Moves planned) {
-        Family moves = new Family("barnabas_balance_moves", "Moves that are under way or planned", STATE, REASON);
+        Family moves = new Family(Metric.BALANCE_MOVES);
         for (Move.Reason reason : Move.Reason.values()) {
             moves.add(moving.byReason().getOrDefault(label(reason), 0), "under_way", label(reason));
             moves.add(planned.byReason().getOrDefault(label(reason), 0), "planned", label(reason));
         }
-        return moves.gauge();
+        return moves.snapshot();
     }
 
     private static List<MetricSnapshot> progress(Progress run) {
-        Family moves = new Family("barnabas_balance_run_moves", "Moves of the run that is under way", STATE);
+        Family moves = new Family(Metric.BALANCE_RUN_MOVES);
         moves.add(run.doneMoves(), "done");
         moves.add(run.totalMoves() - run.doneMoves(), "left");
-        Family bytes = new Family("barnabas_balance_run_bytes", "Bytes that the run copies", STATE);
+        Family bytes = new Family(Metric.BALANCE_RUN_BYTES);
         bytes.add(run.doneBytes(), "done");
         bytes.add(run.totalBytes() - run.doneBytes(), "left");
         return List.of(
-                moves.gauge(),
-                bytes.gauge(),
-                Family.gauge("barnabas_balance_run_done_ratio", "Part of the run that is done", run.percent() / 100.0),
-                Family.gauge(
-                        "barnabas_balance_run_left_seconds", "Estimated time until the run ends", run.secondsLeft()));
+                moves.snapshot(),
+                bytes.snapshot(),
+                Family.gauge(Metric.BALANCE_RUN_DONE, run.percent() / 100.0),
+                Family.gauge(Metric.BALANCE_RUN_LEFT, run.secondsLeft()));
     }
 
     private static MetricSnapshot obstacles(List<BalanceReport.Obstacle> all) {
-        Family obstacles =
-                new Family("barnabas_balance_obstacles", "Reasons why a goal is not reached", "goal", "kind");
+        Family obstacles = new Family(Metric.BALANCE_OBSTACLES);
         for (BalanceReport.Goal goal : BalanceReport.Goal.values()) {
             if (goal == BalanceReport.Goal.OTHER) {
                 continue;
@@ -103,12 +97,11 @@ final class BalanceMetrics {
                         label(kind));
             }
         }
-        return obstacles.gauge();
+        return obstacles.snapshot();
     }
 
     private static MetricSnapshot history(List<Move> history) {
-        Family ended =
-                new Family("barnabas_balance_history_moves", "The last 100 moves that have ended", REASON, "result");
+        Family ended = new Family(Metric.BALANCE_HISTORY);
         for (Move.Reason reason : Move.Reason.values()) {
             for (Move.State result : List.of(Move.State.DONE, Move.State.CANCELLED)) {
                 ended.add(
@@ -119,6 +112,6 @@ final class BalanceMetrics {
                         label(result));
             }
         }
-        return ended.gauge();
+        return ended.snapshot();
     }
 }

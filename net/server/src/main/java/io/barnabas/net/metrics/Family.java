@@ -10,22 +10,20 @@ import java.util.List;
 /** Collects one metric, with a value for each combination of labels. */
 final class Family {
 
-    private final String name;
-    private final String help;
+    private final Metric metric;
     private final String[] labels;
     private final List<Sample> samples = new ArrayList<>();
 
     private record Sample(Labels labels, double value) {}
 
-    Family(String name, String help, String... labels) {
-        this.name = name;
-        this.help = help;
-        this.labels = labels;
+    Family(Metric metric) {
+        this.metric = metric;
+        this.labels = metric.labels().toArray(String[]::new);
     }
 
     /** Returns a gauge without labels. */
-    static MetricSnapshot gauge(String name, String help, double value) {
-        Family family = new Family(name, help);
+    static MetricSnapshot gauge(Metric metric, double value) {
+        Family family = new Family(metric);
         family.add(value);
         return family.gauge();
     }
@@ -35,8 +33,14 @@ final class Family {
         samples.add(new Sample(Labels.of(labels, values), value));
     }
 
-    MetricSnapshot gauge() {
-        GaugeSnapshot.Builder builder = GaugeSnapshot.builder().name(name).help(help);
+    /** Returns the collected values. The name of a counter gets the suffix {@code _total}. */
+    MetricSnapshot snapshot() {
+        return metric.type() == Metric.Type.COUNTER ? counter() : gauge();
+    }
+
+    private MetricSnapshot gauge() {
+        GaugeSnapshot.Builder builder =
+                GaugeSnapshot.builder().name(metric.familyName()).help(metric.help());
         samples.forEach(sample -> builder.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
                 .labels(sample.labels())
                 .value(sample.value())
@@ -44,9 +48,9 @@ final class Family {
         return builder.build();
     }
 
-    /** Returns the metric as a counter, whose name gets the suffix {@code _total}. */
-    MetricSnapshot counter() {
-        CounterSnapshot.Builder builder = CounterSnapshot.builder().name(name).help(help);
+    private MetricSnapshot counter() {
+        CounterSnapshot.Builder builder =
+                CounterSnapshot.builder().name(metric.familyName()).help(metric.help());
         samples.forEach(sample -> builder.dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
                 .labels(sample.labels())
                 .value(sample.value())

@@ -52,17 +52,9 @@ final class HealthMetrics {
 
     /** Returns the metrics; they have no values while a new leader of the quorum has no verdict yet. */
     List<MetricSnapshot> collect(boolean isController) {
-        Family offline = new Family(
-                "kafka_controller_kafkacontroller_offlinepartitionscount",
-                "Partitions that cannot commit, reported by the leader of the metadata quorum");
-        Family partitions = new Family(
-                "barnabas_health_partitions",
-                "Partitions by their state, reported by the leader of the metadata quorum",
-                "state");
-        Family findings = new Family(
-                "barnabas_health_findings",
-                "Findings of the health verdict by their kind, reported by the leader of the metadata quorum",
-                "kind");
+        Family offline = new Family(Metric.OFFLINE_PARTITIONS);
+        Family partitions = new Family(Metric.HEALTH_PARTITIONS);
+        Family findings = new Family(Metric.HEALTH_FINDINGS);
         // This survey has a shorter timeout than the verdict, and runs beside it.
         CompletableFuture<List<LinkStatus>> ofLinks =
                 isController ? links.all() : CompletableFuture.completedFuture(List.of());
@@ -81,7 +73,7 @@ final class HealthMetrics {
             }
         });
         return Stream.concat(
-                        Stream.of(offline.gauge(), partitions.gauge(), findings.gauge()),
+                        Stream.of(offline.snapshot(), partitions.snapshot(), findings.snapshot()),
                         LinkMetrics.of(ofLinks.join()).stream())
                 .toList();
     }

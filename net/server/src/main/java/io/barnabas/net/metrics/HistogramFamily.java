@@ -17,9 +17,9 @@ final class HistogramFamily {
     private final HistogramSnapshot.Builder builder;
     private final String[] labels;
 
-    HistogramFamily(String name, String help, String... labels) {
-        this.builder = HistogramSnapshot.builder().name(name).help(help);
-        this.labels = labels;
+    HistogramFamily(Metric metric) {
+        this.builder = HistogramSnapshot.builder().name(metric.familyName()).help(metric.help());
+        this.labels = metric.labels().toArray(String[]::new);
     }
 
     /** @param values the values of the labels, in their order */

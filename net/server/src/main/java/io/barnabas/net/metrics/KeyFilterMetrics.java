@@ -22,19 +22,12 @@ final class KeyFilterMetrics {
             });
         }
         return List.of(
-                byTopic(
-                        "barnabas_key_filter_size_bytes",
-                        "Bytes in the filter files of the node's replicas",
-                        filterBytes),
-                byTopic(
-                        "barnabas_key_filter_unfiltered_bytes",
-                        "Bytes of the node's replicas that have no key filter yet",
-                        unfilteredBytes));
+                byTopic(Metric.KEY_FILTER_SIZE, filterBytes), byTopic(Metric.KEY_FILTER_UNFILTERED, unfilteredBytes));
     }
 
-    private static MetricSnapshot byTopic(String name, String help, Map<String, Long> bytes) {
-        Family family = new Family(name, help, "topic");
+    private static MetricSnapshot byTopic(Metric metric, Map<String, Long> bytes) {
+        Family family = new Family(metric);
         bytes.forEach((topic, sum) -> family.add(sum, topic));
-        return family.gauge();
+        return family.snapshot();
     }
 }

@@ -22,8 +22,6 @@ final class LatencyMetrics {
     /** The label values of the JMX exporter. Dashboards compare them as text, so "0.5" would not match. */
     private static final List<String> QUANTILES = List.of("0.50", "0.75", "0.95", "0.98", "0.99", "0.999");
 
-    private static final String QUANTILE = "quantile";
-    private static final String REQUEST = "request";
     private static final double NANOS_PER_MS = 1e6;
 
     private final RequestLatencies requests;
@@ -70,13 +68,10 @@ final class LatencyMetrics {
     }
 
     private void requests(long nowNs, List<MetricSnapshot> all) {
-        String prefix = "kafka_network_requestmetrics_";
-        HistogramFamily durations = new HistogramFamily(
-                "barnabas_request_duration_seconds", "Time from reading a request to writing its response", REQUEST);
-        Family total = new Family(prefix + "totaltimems", "Recent total time of requests", REQUEST, QUANTILE);
-        Family local =
-                new Family(prefix + "localtimems", "Recent time of requests in their handler", REQUEST, QUANTILE);
-        Family count = new Family(prefix + "requests", "Completed requests", REQUEST);
+        HistogramFamily durations = new HistogramFamily(Metric.REQUEST_DURATION);
+        Family total = new Family(Metric.REQUEST_TOTAL_TIME);
+        Family local = new Family(Metric.REQUEST_LOCAL_TIME);
+        Family count = new Family(Metric.REQUESTS);
         requests.all().forEach((api, times) -> {
             Snapshot sinceStart = times.total().snapshot();
             durations.add(sinceStart, api.name);
@@ -93,7 +88,7 @@ final class LatencyMetrics {
                 }
             }
         });
-        all.addAll(List.of(durations.histogram(), total.gauge(), local.gauge(), count.counter()));
+        all.addAll(List.of(durations.histogram(), total.snapshot(), local.snapshot(), count.snapshot()));
     }
 
     /** Kafka reports a consumer's fetch under two names. Followers do not fetch here. */
@@ -108,49 +103,45 @@ final class LatencyMetrics {
     private void syncs(long nowNs, List<MetricSnapshot> all) {
         Snapshot segments = log.segmentSync.snapshot();
         Snapshot journals = log.journalSync.snapshot();
-        all.add(new HistogramFamily("barnabas_fsync_duration_seconds", "Time to sync a log or a journal", "file")
+        all.add(new HistogramFamily(Metric.FSYNC_DURATION)
                 .add(segments, "segment")
                 .add(journals, "journal")
                 .histogram());
 
-        String name = "kafka_log_logflushstats_logflushrateandtimems";
         Snapshot both = segments.plus(journals);
         Snapshot recent = recentSyncs.of(both, nowNs);
-        Family times = new Family(name, "Recent time to sync a log or a journal", QUANTILE);
+        Family times = new Family(Metric.FLUSH_TIME);
         QUANTILES.forEach(quantile -> times.add(milliseconds(recent, quantile), quantile));
-        all.add(times.gauge());
-        // As a counter it would get the suffix _total, which dashboards do not expect.
-        Family count = new Family(name + "_count", "Syncs of logs and journals");
+        all.add(times.snapshot());
+        Family count = new Family(Metric.FLUSH_COUNT);
         count.add(both.count());
-        all.add(count.gauge());
+        all.add(count.snapshot());
     }
 
     private void journals(List<MetricSnapshot> all) {
-        all.add(new HistogramFamily("barnabas_checkpoint_duration_seconds", "Time of a journal's checkpoint")
+        all.add(new HistogramFamily(Metric.CHECKPOINT_DURATION)
                 .add(log.checkpoint.snapshot())
                 .histogram());
-        all.add(counter("barnabas_journal_rounds", "Rounds of the journals, each with one sync", log.journalRounds));
-        all.add(counter("barnabas_journal_entries", "Entries written to the journals", log.journalEntries));
-        all.add(counter("barnabas_journal_written_bytes", "Bytes written to the journals", log.journalBytes));
-        Family bypassed = new Family(
-                "barnabas_journal_bypassed_writes", "Small writes that had to sync their own segment", "cause");
+        all.add(counter(Metric.JOURNAL_ROUNDS, log.journalRounds));
+        all.add(counter(Metric.JOURNAL_ENTRIES, log.journalEntries));
+        all.add(counter(Metric.JOURNAL_BYTES, log.journalBytes));
+        Family bypassed = new Family(Metric.JOURNAL_BYPASSED_WRITES);
         bypassed.add(log.bypassedFullJournal.sum(), "full");
         bypassed.add(log.bypassedFailedJournal.sum(), "failed");
-        all.add(bypassed.counter());
+        all.add(bypassed.snapshot());
     }
 
     private void replication(List<MetricSnapshot> all) {
-        all.add(new HistogramFamily(
-                        "barnabas_replication_duration_seconds", "Time from an append on the leader to its commit")
+        all.add(new HistogramFamily(Metric.REPLICATION_DURATION)
                 .add(log.replication.snapshot())
                 .histogram());
-        all.add(counter("barnabas_replication_sent_frames", "Frames sent to other nodes", log.framesSent));
-        all.add(counter("barnabas_replication_sent_messages", "Messages sent to other nodes", log.messagesSent));
+        all.add(counter(Metric.SENT_FRAMES, log.framesSent));
+        all.add(counter(Metric.SENT_MESSAGES, log.messagesSent));
     }
 
-    private static MetricSnapshot counter(String name, String help, LongAdder value) {
-        Family family = new Family(name, help);
+    private static MetricSnapshot counter(Metric metric, LongAdder value) {
+        Family family = new Family(metric);
         family.add(value.sum());
-        return family.counter();
+        return family.snapshot();
     }
 }

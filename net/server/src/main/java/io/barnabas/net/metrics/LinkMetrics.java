@@ -12,20 +12,15 @@ import org.jspecify.annotations.Nullable;
 /** The metrics of links, which only the leader of the metadata quorum reports. A figure that is unknown has no series. */
 final class LinkMetrics {
 
-    private static final String LINK = "link";
-
     private LinkMetrics() {}
 
     static List<MetricSnapshot> of(List<LinkStatus> links) {
-        Family conditions =
-                new Family("barnabas_link_condition", "1 for the condition that a link is in", LINK, "condition");
-        Family lag = new Family("barnabas_link_lag_seconds", "Time by which a link is behind its source", LINK);
-        Family records = new Family("barnabas_link_lag_records", "Records by which a link is behind its source", LINK);
-        Family topics = new Family(
-                "barnabas_link_topic_lag_seconds", "Time by which a mirror topic is behind its source", LINK, "topic");
-        Family ages = new Family(
-                "barnabas_link_sync_age_seconds", "Time since a subject was last synchronized", LINK, "subject");
-        Family problems = new Family("barnabas_link_problems", "Problems of a link by their kind", LINK, "kind");
+        Family conditions = new Family(Metric.LINK_CONDITION);
+        Family lag = new Family(Metric.LINK_LAG);
+        Family records = new Family(Metric.LINK_LAG_RECORDS);
+        Family topics = new Family(Metric.LINK_TOPIC_LAG);
+        Family ages = new Family(Metric.LINK_SYNC_AGE);
+        Family problems = new Family(Metric.LINK_PROBLEMS);
         for (LinkStatus link : links) {
             String name = link.name();
             for (LinkStatus.Condition condition : LinkStatus.Condition.values()) {
@@ -41,7 +36,7 @@ final class LinkMetrics {
                     .forEach((kind, count) -> problems.add(count, name, label(kind)));
         }
         return Stream.of(conditions, lag, records, topics, ages, problems)
-                .map(Family::gauge)
+                .map(Family::snapshot)
                 .toList();
     }
 

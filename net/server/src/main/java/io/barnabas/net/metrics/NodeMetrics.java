@@ -46,8 +46,6 @@ public final class NodeMetrics implements MultiCollector {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeMetrics.class);
     private static final long GROUPS_TIMEOUT_S = 5;
-    private static final String TOPIC = "topic";
-    private static final String PARTITION = "partition";
 
     private final Broker broker;
     private final Balancer balancer;
@@ -92,14 +90,10 @@ public final class NodeMetrics implements MultiCollector {
         all.addAll(KeyFilterMetrics.of(broker.partitions().replicas()));
         all.addAll(StorageMetrics.of(broker, byPartition));
         all.addAll(ScheduleMetrics.of(broker.schedules()));
-        Family clients =
-                new Family("kafka_server_socket_server_metrics_connection_count", "Connections of clients", "listener");
+        Family clients = new Family(Metric.CONNECTIONS);
         connections.forEach((listener, count) -> clients.add(count.getAsInt(), listener));
-        all.add(clients.gauge());
-        Family ends = new Family(
-                "barnabas_certificate_end_timestamp_seconds",
-                "When a certificate ends that the node uses",
-                "certificate");
+        all.add(clients.snapshot());
+        Family ends = new Family(Metric.CERTIFICATE_END);
         certificates.all().stream()
                 .collect(Collectors.toMap(
                         one -> one.getSubjectX500Principal().getName(),
@@ -107,7 +101,7 @@ public final class NodeMetrics implements MultiCollector {
                         Math::min,
                         TreeMap::new))
                 .forEach((name, end) -> ends.add(end, name));
-        all.add(ends.gauge());
+        all.add(ends.snapshot());
         traffic(view.image(), all);
         all.addAll(latencies.collect(System.nanoTime()));
         groups(all);
@@ -147,108 +141,61 @@ public final class NodeMetrics implements MultiCollector {
                                 minInSync.computeIfAbsent(topic.configs(), this::minInSync))));
             }
         }
-        all.add(gauge("kafka_server_replicamanager_leadercount", "Partitions that this node leads", led.size()));
+        all.add(gauge(Metric.LEADER_COUNT, led.size()));
+        all.add(gauge(Metric.PARTITION_COUNT, broker.partitions().replicas().size()));
         all.add(gauge(
-                "kafka_server_replicamanager_partitioncount",
-                "Replicas on this node",
-                broker.partitions().replicas().size()));
-        all.add(gauge(
-                "kafka_server_replicamanager_underreplicatedpartitions",
-                "Partitions led here of which not all replicas are in sync",
+                Metric.UNDER_REPLICATED_COUNT,
                 led.stream().filter(Led::isUnderReplicated).count()));
         all.add(gauge(
-                "kafka_server_replicamanager_underminisrpartitioncount",
-                "Partitions led here with fewer replicas in sync than min.insync.replicas",
+                Metric.UNDER_MIN_ISR_COUNT,
                 led.stream()
                         .filter(one -> one.inSync().size() < one.minInSync())
                         .count()));
         all.add(gauge(
-                "barnabas_failed_replicas",
-                "Replicas on this node that have stopped, on a full disk or with damaged files",
+                Metric.FAILED_REPLICAS,
                 broker.partitions().replicas().stream()
                         .filter(replica -> replica.status().failure().isPresent())
                         .count()));
-        all.add(gauge(
-                "barnabas_out_of_space_replicas",
-                "Replicas on this node that have stopped for lack of disk space",
-                new LocalDisks(broker.partitions()).outOfSpaceReplicas()));
-        Family partitions = new Family("kafka_topic_partitions", "Partitions of a topic", TOPIC);
+        all.add(gauge(Metric.OUT_OF_SPACE_REPLICAS, new LocalDisks(broker.partitions()).outOfSpaceReplicas()));
+        Family partitions = new Family(Metric.TOPIC_PARTITIONS);
         led.stream()
                 .filter(one -> one.partition().partition() == 0)
                 .forEach(one -> partitions.add(
                         one.topic().partitions().size(), one.topic().name()));
-        all.add(partitions.gauge());
+        all.add(partitions.snapshot());
         if (byPartition) {
             eachPartition(led, all);
         }
     }
 
     private void eachPartition(List<Led> led, List<MetricSnapshot> all) {
-        add(
-                all,
-                led,
-                "kafka_topic_partition_current_offset",
-                "End of what is committed",
-                one -> one.replica().offsets().highWatermark());
+        add(all, led, Metric.HIGH_WATERMARK, one -> one.replica().offsets().highWatermark());
         add(
                 all,
                 led.stream().filter(Led::knowsStart).toList(),
-                "kafka_topic_partition_oldest_offset",
-                "Oldest offset",
+                Metric.LOG_START_OFFSET,
                 one -> one.replica().offsets().logStartOffset());
+        add(all, led, Metric.REPLICAS, one -> one.partition().wanted().size());
+        add(all, led, Metric.IN_SYNC_REPLICAS, one -> one.inSync().size());
+        add(all, led, Metric.LEADER, one -> broker.nodeId());
         add(
                 all,
                 led,
-                "kafka_topic_partition_replicas",
-                "Replicas",
-                one -> one.partition().wanted().size());
-        add(
-                all,
-                led,
-                "kafka_topic_partition_in_sync_replica",
-                "Replicas in sync",
-                one -> one.inSync().size());
-        add(all, led, "kafka_topic_partition_leader", "The leader's node id", one -> broker.nodeId());
-        add(
-                all,
-                led,
-                "kafka_topic_partition_leader_is_preferred",
-                "1 when the first replica leads",
+                Metric.LEADER_IS_PREFERRED,
                 one -> one.partition().wanted().getFirst() == broker.nodeId() ? 1 : 0);
-        add(
-                all,
-                led,
-                "kafka_topic_partition_under_replicated_partition",
-                "1 when not all replicas are in sync",
-                one -> one.isUnderReplicated() ? 1 : 0);
-        add(
-                all,
-                led,
-                "kafka_cluster_partition_underminisr",
-                "1 when fewer replicas are in sync than min.insync.replicas",
-                one -> one.inSync().size() < one.minInSync() ? 1 : 0);
-        add(
-                all,
-                led,
-                "kafka_cluster_partition_atminisr",
-                "1 when exactly min.insync.replicas replicas are in sync",
-                one -> one.inSync().size() == one.minInSync() ? 1 : 0);
-        add(
-                all,
-                led,
-                "kafka_log_log_size",
-                "Bytes in the leader's segment files",
-                one -> one.replica().status().segmentBytes());
+        add(all, led, Metric.UNDER_REPLICATED, one -> one.isUnderReplicated() ? 1 : 0);
+        add(all, led, Metric.UNDER_MIN_ISR, one -> one.inSync().size() < one.minInSync() ? 1 : 0);
+        add(all, led, Metric.AT_MIN_ISR, one -> one.inSync().size() == one.minInSync() ? 1 : 0);
+        add(all, led, Metric.LOG_SIZE, one -> one.replica().status().segmentBytes());
     }
 
-    private static void add(
-            List<MetricSnapshot> all, List<Led> led, String name, String help, ToLongFunction<Led> value) {
-        Family family = new Family(name, help, TOPIC, PARTITION);
+    private static void add(List<MetricSnapshot> all, List<Led> led, Metric metric, ToLongFunction<Led> value) {
+        Family family = new Family(metric);
         led.forEach(one -> family.add(
                 value.applyAsLong(one),
                 one.topic().name(),
                 Integer.toString(one.partition().partition())));
-        all.add(family.gauge());
+        all.add(family.snapshot());
     }
 
     private int minInSync(Map<String, String> topicConfigs) {
@@ -260,24 +207,11 @@ public final class NodeMetrics implements MultiCollector {
     private void quorum(ClusterView view, List<MetricSnapshot> all) {
         QuorumStatus status = broker.quorum().status();
         boolean isController = status.leader() == broker.nodeId();
-        all.add(gauge(
-                "kafka_controller_kafkacontroller_activecontrollercount",
-                "1 on the leader of the metadata quorum",
-                isController ? 1 : 0));
-        all.add(gauge(
-                "barnabas_metadata_term", "Term of the metadata quorum, one more with each election", status.term()));
-        all.add(gauge(
-                "barnabas_metadata_applied_index",
-                "Changes of the metadata that this node has applied",
-                broker.quorum().appliedIndex()));
-        all.add(gauge(
-                "barnabas_feature_level",
-                "Feature level that the cluster has agreed on",
-                view.image().featureLevel()));
-        all.add(gauge(
-                "barnabas_feature_level_newest",
-                "Highest feature level that this node's release can run at; above the cluster's an upgrade waits to be finished",
-                FeatureLevels.NEWEST));
+        all.add(gauge(Metric.ACTIVE_CONTROLLER, isController ? 1 : 0));
+        all.add(gauge(Metric.METADATA_TERM, status.term()));
+        all.add(gauge(Metric.METADATA_APPLIED_INDEX, broker.quorum().appliedIndex()));
+        all.add(gauge(Metric.FEATURE_LEVEL, view.image().featureLevel()));
+        all.add(gauge(Metric.FEATURE_LEVEL_NEWEST, FeatureLevels.NEWEST));
         long live = view.image().nodes().values().stream()
                 .filter(node -> !node.fenced())
                 .count();
@@ -289,75 +223,62 @@ public final class NodeMetrics implements MultiCollector {
                                 balancer.lastReport(),
                                 view.image().balance().history())
                         : BalanceMetrics.zeros());
+        all.add(gauge(Metric.ACTIVE_BROKERS, isController ? live : 0));
         all.add(gauge(
-                "kafka_controller_kafkacontroller_activebrokercount",
-                "Nodes that are live, told by the leader of the metadata quorum",
-                isController ? live : 0));
-        all.add(gauge(
-                "kafka_controller_kafkacontroller_fencedbrokercount",
-                "Nodes that are away, told by the leader of the metadata quorum",
+                Metric.FENCED_BROKERS,
                 isController
                         ? view.image().nodes().values().stream()
                                 .filter(NodeInfo::fenced)
                                 .count()
                         : 0));
         if (isController) {
-            all.add(gauge("kafka_brokers", "Nodes that are live", live));
+            all.add(gauge(Metric.BROKERS, live));
         }
     }
 
     private void directories(List<MetricSnapshot> all) {
         List<LogDirectoryStatus> directories = broker.partitions().directories();
         all.add(gauge(
-                "kafka_log_logmanager_offlinelogdirectorycount",
-                "Log directories that cannot be used",
+                Metric.OFFLINE_DIRECTORIES,
                 directories.stream()
                         .filter(directory -> directory.offline().isPresent())
                         .count()));
-        Family usable = new Family("barnabas_log_directory_usable_bytes", "Free space of a volume", "directory");
-        Family total = new Family("barnabas_log_directory_size_bytes", "Size of a volume", "directory");
-        Family reserve = new Family(
-                "barnabas_log_directory_reserve_bytes",
-                "Free space of a volume below which producers are refused",
-                "directory");
-        Family stage = new Family(
-                "barnabas_log_directory_space_stage",
-                "Stage of a volume: 0 has room, 1 is nearly full, 2 is full and refuses producers, 3 has used half of its reserve",
-                "directory");
+        Family usable = new Family(Metric.DIRECTORY_USABLE);
+        Family total = new Family(Metric.DIRECTORY_SIZE);
+        Family reserve = new Family(Metric.DIRECTORY_RESERVE);
+        Family stage = new Family(Metric.DIRECTORY_SPACE_STAGE);
         directories.forEach(directory -> {
             reserve.add(directory.limits().reserveBytes(), directory.path().toString());
             stage.add(directory.stage().ordinal(), directory.path().toString());
             usable.add(directory.usableBytes(), directory.path().toString());
             total.add(directory.totalBytes(), directory.path().toString());
         });
-        all.add(usable.gauge());
-        all.add(total.gauge());
-        all.add(reserve.gauge());
-        all.add(stage.gauge());
+        all.add(usable.snapshot());
+        all.add(total.snapshot());
+        all.add(reserve.snapshot());
+        all.add(stage.snapshot());
     }
 
     private void traffic(MetadataImage image, List<MetricSnapshot> all) {
         Map<String, TopicTraffic.Counts> topics = broker.traffic().topics();
         topics.keySet().removeIf(topic -> image.topic(topic).isEmpty());
-        String prefix = "kafka_server_brokertopicmetrics_";
-        add(all, topics, prefix + "bytesin", "Bytes written by clients", counts -> counts.bytesIn.sum());
-        add(all, topics, prefix + "bytesout", "Bytes sent to readers", counts -> counts.bytesOut.sum());
-        add(all, topics, prefix + "messagesin", "Records written by clients", counts -> counts.recordsIn.sum());
-        add(all, topics, prefix + "totalproducerequests", "Batches sent by clients", counts -> counts.produces.sum());
-        add(all, topics, prefix + "failedproducerequests", "Batches refused", counts -> counts.failedProduces.sum());
-        add(all, topics, prefix + "totalfetchrequests", "Answers to readers", counts -> counts.fetches.sum());
-        add(all, topics, prefix + "failedfetchrequests", "Refusals of readers", counts -> counts.failedFetches.sum());
+        add(all, topics, Metric.BYTES_IN, counts -> counts.bytesIn.sum());
+        add(all, topics, Metric.BYTES_OUT, counts -> counts.bytesOut.sum());
+        add(all, topics, Metric.MESSAGES_IN, counts -> counts.recordsIn.sum());
+        add(all, topics, Metric.PRODUCE_REQUESTS, counts -> counts.produces.sum());
+        add(all, topics, Metric.FAILED_PRODUCE_REQUESTS, counts -> counts.failedProduces.sum());
+        add(all, topics, Metric.FETCH_REQUESTS, counts -> counts.fetches.sum());
+        add(all, topics, Metric.FAILED_FETCH_REQUESTS, counts -> counts.failedFetches.sum());
     }
 
     private static void add(
             List<MetricSnapshot> all,
             Map<String, TopicTraffic.Counts> topics,
-            String name,
-            String help,
+            Metric metric,
             ToLongFunction<TopicTraffic.Counts> value) {
-        Family family = new Family(name, help, TOPIC);
+        Family family = new Family(metric);
         topics.forEach((topic, counts) -> family.add(value.applyAsLong(counts), topic));
-        all.add(family.counter());
+        all.add(family.snapshot());
     }
 
     private void groups(List<MetricSnapshot> all) {
@@ -371,13 +292,11 @@ public final class NodeMetrics implements MultiCollector {
             LOG.warn("the groups are missing from the metrics: {}", e.toString());
             return;
         }
-        String group = "consumergroup";
-        Family members = new Family("kafka_consumergroup_members", "Members of a group", group);
-        Family sum = new Family("kafka_consumergroup_lag_sum", "Records to be read in a topic", group, TOPIC);
-        Family positions =
-                new Family("kafka_consumergroup_current_offset_sum", "Committed offsets in a topic", group, TOPIC);
-        Family lag = new Family("kafka_consumergroup_lag", "Records to be read", group, TOPIC, PARTITION);
-        Family current = new Family("kafka_consumergroup_current_offset", "Committed offset", group, TOPIC, PARTITION);
+        Family members = new Family(Metric.GROUP_MEMBERS);
+        Family sum = new Family(Metric.GROUP_LAG_SUM);
+        Family positions = new Family(Metric.GROUP_OFFSET_SUM);
+        Family lag = new Family(Metric.GROUP_LAG);
+        Family current = new Family(Metric.GROUP_OFFSET);
         for (GroupLagReader.Group one : known) {
             String name = one.summary().group();
             members.add(one.members(), name);
@@ -391,11 +310,11 @@ public final class NodeMetrics implements MultiCollector {
                 });
             }
         }
-        all.add(members.gauge());
-        all.add(sum.gauge());
-        all.add(positions.gauge());
-        all.add(lag.gauge());
-        all.add(current.gauge());
+        all.add(members.snapshot());
+        all.add(sum.snapshot());
+        all.add(positions.snapshot());
+        all.add(lag.snapshot());
+        all.add(current.snapshot());
     }
 
     private static Map<String, Long> sums(GroupLagReader.Group group, Function<GroupLagReader.Position, Long> value) {

@@ -9,20 +9,14 @@ import java.util.Map;
 /** The metrics of delayed delivery, which the leader of each schedule topic reports under the name of its target. */
 final class ScheduleMetrics {
 
-    private static final String TOPIC = "topic";
-
     private ScheduleMetrics() {}
 
     /** @param schedules the conditions by the name of the schedule topic */
     static List<MetricSnapshot> of(Map<String, ScheduleCondition> schedules) {
-        Family waiting =
-                new Family("barnabas_delayed_waiting_records", "Scheduled records that are not delivered yet", TOPIC);
-        Family refused =
-                new Family("barnabas_delayed_refused_records", "Waiting records that the topic has refused", TOPIC);
-        Family overdue =
-                new Family("barnabas_delayed_overdue_seconds", "Time for which a scheduled record has been due", TOPIC);
-        Family delivered = new Family(
-                "barnabas_delayed_delivered_records", "Scheduled records that this leader has delivered", TOPIC);
+        Family waiting = new Family(Metric.DELAYED_WAITING);
+        Family refused = new Family(Metric.DELAYED_REFUSED);
+        Family overdue = new Family(Metric.DELAYED_OVERDUE);
+        Family delivered = new Family(Metric.DELAYED_DELIVERED);
         schedules.forEach((name, condition) -> {
             String topic = ScheduleTopics.targetName(name).orElse(name);
             if (!condition.hasFailed()) {
@@ -32,6 +26,6 @@ final class ScheduleMetrics {
             }
             delivered.add(condition.delivered(), topic);
         });
-        return List.of(waiting.gauge(), refused.gauge(), overdue.gauge(), delivered.counter());
+        return List.of(waiting.snapshot(), refused.snapshot(), overdue.snapshot(), delivered.snapshot());
     }
 }

@@ -23,8 +23,6 @@ import java.util.function.ToLongFunction;
 /** The metrics of a node's remote storage: its requests, and the tiered partitions that it leads. */
 final class StorageMetrics {
 
-    private static final String TOPIC = "topic";
-
     private final List<MetricSnapshot> all = new ArrayList<>();
     private final Map<String, Map<Integer, RemoteCondition>> topics = new TreeMap<>();
 
@@ -53,43 +51,30 @@ final class StorageMetrics {
     }
 
     private void node(StorageCondition node) {
-        counter(node, "barnabas_storage_requests", "Requests to the remote storage", Requests::count);
-        counter(
-                node,
-                "barnabas_storage_failed_requests",
-                "Requests to the remote storage that failed",
-                Requests::failures);
-        counter(node, "barnabas_storage_transferred_bytes", "Bytes uploaded and downloaded", Requests::bytes);
-        gauge(
-                "barnabas_storage_cache_bytes",
-                "Disk space of the chunks that are downloaded for consumers",
-                node.cachedBytes());
+        counter(node, Metric.STORAGE_REQUESTS, Requests::count);
+        counter(node, Metric.STORAGE_FAILED_REQUESTS, Requests::failures);
+        counter(node, Metric.STORAGE_TRANSFERRED, Requests::bytes);
+        gauge(Metric.STORAGE_CACHE, node.cachedBytes());
         node.backup().ifPresent(backup -> {
-            gauge(
-                    "barnabas_storage_backup_failing",
-                    "1 when the last metadata backup failed, on the leader of the metadata quorum",
-                    backup.failure().isPresent() ? 1 : 0);
+            gauge(Metric.STORAGE_BACKUP_FAILING, backup.failure().isPresent() ? 1 : 0);
             if (backup.atMs() > 0) {
-                gauge(
-                        "barnabas_storage_backup_timestamp_seconds",
-                        "Time of the last metadata backup, on the leader of the metadata quorum",
-                        backup.atMs() / 1_000);
+                gauge(Metric.STORAGE_BACKUP_TIME, backup.atMs() / 1_000);
             }
         });
     }
 
-    private void counter(StorageCondition node, String name, String help, ToLongFunction<Requests> value) {
-        Family family = new Family(name, help, "method");
+    private void counter(StorageCondition node, Metric metric, ToLongFunction<Requests> value) {
+        Family family = new Family(metric);
         for (Method method : Method.values()) {
             family.add((double) value.applyAsLong(node.of(method)), method.label());
         }
-        all.add(family.counter());
+        all.add(family.snapshot());
     }
 
-    private void gauge(String name, String help, long value) {
-        Family family = new Family(name, help);
+    private void gauge(Metric metric, long value) {
+        Family family = new Family(metric);
         family.add((double) value);
-        all.add(family.gauge());
+        all.add(family.snapshot());
     }
 
     private void troubles() {
@@ -97,28 +82,22 @@ final class StorageMetrics {
                 .flatMap(partitions -> partitions.values().stream())
                 .map(RemoteCondition::status)
                 .toList();
-        Family troubled = new Family(
-                "barnabas_storage_troubled_partitions", "Tiered partitions led here that have trouble", "cause");
+        Family troubled = new Family(Metric.STORAGE_TROUBLED);
         for (Cause cause : EnumSet.complementOf(EnumSet.of(Cause.NONE))) {
             troubled.add(
                     (double) led.stream().filter(one -> one.cause() == cause).count(),
                     cause.name().toLowerCase(Locale.ROOT));
         }
-        all.add(troubled.gauge());
+        all.add(troubled.snapshot());
         gauge(
-                "barnabas_storage_refusing_partitions",
-                "Tiered partitions led here that refuse producers until more is uploaded",
+                Metric.STORAGE_REFUSING,
                 led.stream().filter(RemoteStatus::refusesProducers).count());
     }
 
     private void eachTopic() {
-        String prefix = "kafka_server_brokertopicmetrics_";
-        Family size = new Family(prefix + "remotelogsizebytes", "Bytes in the remote storage", TOPIC);
-        Family pending = new Family(prefix + "remotecopylagbytes", "Bytes that are not uploaded yet", TOPIC);
-        Family lag = new Family(
-                "barnabas_storage_lag_seconds",
-                "Longest time for which a partition has not been uploaded whole",
-                TOPIC);
+        Family size = new Family(Metric.REMOTE_LOG_SIZE);
+        Family pending = new Family(Metric.REMOTE_COPY_LAG);
+        Family lag = new Family(Metric.STORAGE_LAG);
         topics.forEach((topic, partitions) -> {
             Totals totals = Totals.of(partitions.values().stream());
             // The sum of some partitions would look like a loss of data.
@@ -128,15 +107,13 @@ final class StorageMetrics {
             }
             lag.add(totals.lagMs() / 1e3, topic);
         });
-        all.addAll(List.of(size.gauge(), pending.gauge(), lag.gauge()));
+        all.addAll(List.of(size.snapshot(), pending.snapshot(), lag.snapshot()));
     }
 
     private void eachPartition() {
-        String prefix = "barnabas_storage_partition_";
-        Family local =
-                new Family(prefix + "local_start_offset", "Oldest offset on the leader's disk", TOPIC, "partition");
-        Family end = new Family(prefix + "end_offset", "End of what is uploaded", TOPIC, "partition");
-        Family size = new Family(prefix + "size_bytes", "Bytes in the remote storage", TOPIC, "partition");
+        Family local = new Family(Metric.STORAGE_LOCAL_START);
+        Family end = new Family(Metric.STORAGE_END_OFFSET);
+        Family size = new Family(Metric.STORAGE_PARTITION_SIZE);
         topics.forEach((topic, partitions) -> partitions.forEach((partition, condition) -> {
             local.add((double) condition.localStartOffset(), topic, partition.toString());
             if (condition.hasManifest()) {
@@ -144,6 +121,6 @@ final class StorageMetrics {
                 size.add((double) condition.status().bytes(), topic, partition.toString());
             }
         }));
-        all.addAll(List.of(local.gauge(), end.gauge(), size.gauge()));
+        all.addAll(List.of(local.snapshot(), end.snapshot(), size.snapshot()));
     }
 }
