@@ -1,4 +1,4 @@
-<!-- Logging of all commands except "node start": silent, and with the option verbose what the Kafka clients say. -->
+<!-- Logging of all commands except "node start": off by default. The verbose option shows the Kafka client log. -->
 <configuration>
   <import class="ch.qos.logback.core.ConsoleAppender"/>
   <import class="ch.qos.logback.classic.encoder.PatternLayoutEncoder"/>

@@ -1,6 +1,6 @@
 <!--
-  Logging of a node. It goes to the standard output, unless BARNABAS_LOG_FILE names a file. `barnabas quorum bootstrap`
-  gives one to the nodes that it starts in the background; up to five older ones are beside it.
+  Logging of a node. The log goes to standard output unless BARNABAS_LOG_FILE is set. `barnabas quorum bootstrap` sets
+  that variable for the nodes that it starts in the background. Up to five rotated files are kept next to the log file.
 -->
 <configuration>
   <import class="ch.qos.logback.core.ConsoleAppender"/>
@@ -35,13 +35,13 @@
   </if>
 
   <logger name="io.barnabas" level="INFO"/>
-  <!-- Has a level of its own, so that it stays when that of io.barnabas is changed. -->
+  <!-- The audit log has its own level, so that changing the level of io.barnabas does not affect it. -->
   <logger name="io.barnabas.audit" level="INFO"/>
   <logger name="org.apache.ratis" level="WARN"/>
-  <!-- Both tell of every connection refused while a peer is away, many times a second. -->
+  <!-- These two log every refused connection while a peer is down, many times per second. -->
   <logger name="org.apache.ratis.client" level="OFF"/>
   <logger name="org.apache.ratis.util.LifeCycle" level="OFF"/>
-  <!-- Tells of every append that a leader sends to a replica that has failed, many times a second. -->
+  <!-- This one logs every append that a leader sends to a failed replica, many times per second. -->
   <logger name="org.apache.ratis.server.RaftServer$Division" level="OFF"/>
   <logger name="org.apache.kafka" level="WARN"/>
   <!-- The clients of a link would log every attempt to reach its source. The link reports the failure once. -->

@@ -1,4 +1,4 @@
-# Alerts for Prometheus, for nodes that it scrapes as job "barnabas". Each serves its metrics at http.listener, path /metrics.
+# Prometheus alerts for Barnabas. They expect a scrape job named "barnabas" that reads /metrics on each node's http.listener.
 groups:
   - name: barnabas
     rules:
@@ -7,114 +7,114 @@ groups:
         for: 30s
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
-          description: Start it again. Its partitions go on elsewhere as long as a majority of their copies runs.
+          summary: "{{ $labels.instance }} is unreachable"
+          description: "Start the node again. Its partitions stay available as long as a majority of their replicas is running. See docs/operate/recover/node-down.md."
       - alert: PartitionsWithoutLeader
         expr: sum(kafka_controller_kafkacontroller_offlinepartitionscount) > 0
         for: 30s
         labels: { severity: critical }
         annotations:
           summary: "{{ $value }} partitions are offline"
-          description: They have no leader that can commit. 'barnabas status' names them and says what to do.
+          description: "The partitions have no leader that can commit records. 'barnabas status' lists them and shows what to do. See docs/operate/recover/partition-offline.md."
       - alert: PartitionStateIsUnknown
         expr: sum(barnabas_health_partitions{state="unknown"}) > 0
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "The state of {{ $value }} partitions is unknown"
-          description: Nodes that hold them do not answer the other nodes. 'barnabas status' names them.
+          description: "The nodes that hold the partitions do not respond to the other nodes. 'barnabas status' lists them."
       - alert: NoMetadataLeader
         expr: sum(kafka_controller_kafkacontroller_activecontrollercount) != 1 or absent(kafka_controller_kafkacontroller_activecontrollercount)
         for: 30s
         labels: { severity: critical }
         annotations:
           summary: The metadata quorum has no leader
-          description: Topics and groups cannot change. A majority of the voters has to run.
+          description: "Topics and groups cannot be changed until a majority of the voters is running. See docs/operate/recover/README.md."
       - alert: PartitionsLackCopies
         expr: sum(barnabas_health_partitions{state="under_replicated"}) > 0 or sum(kafka_server_replicamanager_underreplicatedpartitions) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} partitions are under-replicated"
-          description: A node is down, or replicas have stopped or cannot keep up. 'barnabas status' says which.
+          description: "A node is down, or replicas have stopped or are lagging. 'barnabas status' shows the cause."
       - alert: WritesAreRefused
         expr: sum(kafka_server_replicamanager_underminisrpartitioncount) > 0
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $value }} partitions have fewer copies than min.insync.replicas"
-          description: Producers with acks=all wait.
+          summary: "{{ $value }} partitions have fewer in-sync replicas than min.insync.replicas"
+          description: "Producers with acks=all cannot write to these partitions. 'barnabas status' shows the cause."
       - alert: LogDirectoryIsGone
         expr: kafka_log_logmanager_offlinelogdirectorycount > 0
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} cannot use a log directory"
-          description: "'barnabas node log-dirs' says which and why."
+          summary: "{{ $labels.instance }} has an offline log directory"
+          description: "'barnabas node log-dirs' shows the directory and the cause. See docs/operate/recover/one-of-several-disks-failed.md."
       - alert: DiskIsNearlyFull
         expr: barnabas_log_directory_usable_bytes / barnabas_log_directory_size_bytes < 0.1 or barnabas_log_directory_space_stage > 0
         for: 5m
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.directory }} on {{ $labels.instance }} is nearly full"
-          description: Producers are refused when only its reserve is left. 'barnabas status' names the largest topics. Keep records for a shorter time, or add disks.
+          description: "Produce requests are rejected when only the disk reserve is left. 'barnabas status' lists the largest topics. Shorten their retention, or add disks."
       - alert: DiskIsFull
         expr: sum(barnabas_health_findings{kind="disk_full"}) > 0
         labels: { severity: critical }
         annotations:
           summary: "{{ $value }} log directories have run out of space"
-          description: Partitions refuse producers unless enough of their other replicas have room, and resume by themselves. 'barnabas status' names the largest topics.
+          description: "Partitions reject produce requests unless enough of their other replicas have space, and resume automatically when space is freed. 'barnabas status' lists the largest topics. See docs/operate/recover/disk-full.md."
       - alert: DiskReserveIsUsed
         expr: barnabas_log_directory_space_stage > 2
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.directory }} on {{ $labels.instance }} has used half of its reserve"
-          description: Followers there wait for room. If another program takes the rest, the node ends when it cannot write its metadata.
+          description: "Followers on this disk wait for free space. If another program uses the rest, the node stops when it cannot write its metadata. See docs/operate/recover/disk-full.md."
       - alert: CertificateEnds
         expr: barnabas_certificate_end_timestamp_seconds - time() < 30 * 86400
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.certificate }} on {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
-          description: Then new connections are refused. 'barnabas quorum renew-certificate' makes another, without a restart.
+          summary: "{{ $labels.certificate }} on {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "New connections fail after the certificate expires. 'barnabas quorum renew-certificate' renews it without a restart. See docs/operate/replace-a-certificate.md."
       - alert: ReplicaIsDamaged
         expr: barnabas_failed_replicas > 0 unless barnabas_failed_replicas == barnabas_out_of_space_replicas
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.instance }} has replicas whose files are damaged or missing"
-          description: "'barnabas status' names them and says how to repair each."
+          description: "'barnabas status' lists the replicas and shows how to repair each. See docs/operate/recover/replica-damaged.md."
       - alert: RestoreIsNotFinished
         expr: sum(barnabas_health_findings{kind="restore_unfinished"}) > 0
         for: 1h
         labels: { severity: warning }
         annotations:
           summary: A restore has not finished
-          description: Its topics lack records and refuse producers. If 'barnabas restore' does not run any more, repeat it.
+          description: "The restored topics are missing records and reject produce requests. If 'barnabas restore' is no longer running, run it again."
       - alert: DeliveryIsOverdue
         expr: sum(barnabas_health_findings{kind="delivery_overdue"}) > 0
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: Scheduled records are due and not delivered
-          description: They are kept, and delivered when the cause is gone. 'barnabas status' names the topic and the cause.
+          summary: "Scheduled records are overdue"
+          description: "The records are kept, and are delivered when the problem is fixed. 'barnabas status' shows the topic and the cause."
       - alert: ScheduledRecordsAreRefused
         expr: sum(barnabas_health_findings{kind="delivery_refused"}) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: A topic refuses scheduled records
-          description: They are kept and tried again. 'barnabas status' names the topic, and 'barnabas delayed list' the reason.
+          summary: "A topic rejects scheduled records"
+          description: "The records are kept and retried. 'barnabas status' shows the topic, and 'barnabas delayed list' shows the reason."
       - alert: ShutOutNodeCameBack
         expr: sum(barnabas_health_findings{kind="shut_out_node"}) > 0
         labels: { severity: warning }
         annotations:
           summary: A node came back with data from before a recovery of the metadata quorum
-          description: It was refused, but it may have served clients as a second cluster. 'barnabas status' names it.
+          description: "The node was rejected, but it may have served clients as a second cluster. 'barnabas status' shows which node it is."
       - alert: SinglePointOfFailure
         expr: sum by (kind) (barnabas_health_findings{kind=~"few_voters|internal_topic_unreplicated|recovered_unreplicated"}) > 0
         for: 1h
         labels: { severity: warning }
         annotations:
           summary: "The cluster would not survive the failure of one node: {{ $labels.kind }}"
-          description: "'barnabas status' names the commands that add voters or replicas."
+          description: "'barnabas status' shows the commands that add voters or replicas."
       # The range bridges a failover of the metadata leader, when no node reports obstacles for a moment.
       - alert: BalancerIsBlocked
         expr: max by (goal) (max_over_time(barnabas_balance_obstacles{kind="blocked",goal=~"heal|decommission|replication_factor|disk_full"}[5m])) > 0
@@ -122,28 +122,28 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The balancer cannot reach its goal {{ $labels.goal }}"
-          description: It needs another node, more room, or the recovery of a partition. 'barnabas balance' says which.
+          description: "The balancer needs another node, more disk space, or the recovery of a partition. 'barnabas balance' shows which."
       - alert: BalancerMakesNoProgress
         expr: sum(barnabas_balance_run_moves{state="left"}) > 0 and sum(changes(barnabas_balance_run_bytes{state="done"}[30m])) + sum(changes(barnabas_balance_run_moves{state="done"}[30m])) == 0
         for: 30m
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} moves are left, and the balancer has made no progress for half an hour"
-          description: "'barnabas balance' shows the moves and what they wait for."
+          description: "'barnabas balance' shows the moves and what they are waiting for."
       - alert: GroupFallsBehind
         expr: sum by (consumergroup) (kafka_consumergroup_lag_sum) > 10000 and sum by (consumergroup) (delta(kafka_consumergroup_lag_sum[10m])) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: "Group {{ $labels.consumergroup }} is {{ $value }} records behind, and its lag has grown in the last ten minutes"
-          description: "'barnabas group lag {{ $labels.consumergroup }}' says why."
+          description: "'barnabas group lag {{ $labels.consumergroup }}' shows the cause. See docs/operate/recover/consumer-lags.md."
       - alert: ProduceIsSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(barnabas_request_duration_seconds_bucket{request="Produce"}[5m]))) > 0.5
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: "The p99 of produce requests on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
-          description: Compare the latencies of fsync and replication. If both are low, the node is short of CPU.
+          description: "Check the fsync and replication latencies. If both are low, the node is short of CPU. See docs/operate/recover/slow-cluster.md."
       - alert: CommitsAreSlow
         expr: histogram_quantile(0.99, sum by (instance, request, le) (rate(barnabas_request_duration_seconds_bucket{request=~"OffsetCommit|TxnOffsetCommit|EndTxn"}[5m]))) > 1
         for: 10m
@@ -157,7 +157,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The p99 from append to commit on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
-          description: The followers of its partitions have slow disks or a slow network.
+          description: "The followers of the partitions that this node leads have slow disks or a slow network."
       - alert: FsyncIsSlow
         expr: histogram_quantile(0.99, sum by (instance, file, le) (rate(barnabas_fsync_duration_seconds_bucket[5m]))) > 0.25
         for: 10m
@@ -171,28 +171,28 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Writes on {{ $labels.instance }} bypass a {{ $labels.cause }} journal"
-          description: They are still durable, but each needs its own fsync. A journal fills up when checkpoints are slow; the node's log says why one has failed.
+          description: "The writes are still durable, but each needs its own fsync. A journal fills up when checkpoints are slow. If a journal has failed, the node's log shows why."
       - alert: RemoteStorageIsInTrouble
         expr: sum by (cause) (barnabas_storage_troubled_partitions{cause!~"paused|abandoned_segments"}) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value }} tiered partitions wait: {{ $labels.cause }}"
-          description: Records stay on the disks, or consumers of old ones wait. 'barnabas status' says why.
+          summary: "{{ $value }} tiered partitions are blocked: {{ $labels.cause }}"
+          description: "Records are not uploaded, or consumers of old records have to wait. 'barnabas status' shows the cause. See docs/operate/recover/remote-storage-unavailable.md."
       - alert: RemoteStorageBlocksProducers
         expr: sum(barnabas_storage_refusing_partitions) > 0
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $value }} tiered partitions refuse producers"
-          description: Too much waits for its upload. 'barnabas status' says why.
+          summary: "{{ $value }} tiered partitions reject produce requests"
+          description: "Too much data is waiting to be uploaded. 'barnabas status' shows the cause. See docs/operate/recover/remote-storage-unavailable.md."
       - alert: MetadataBackupFails
         expr: max(barnabas_storage_backup_failing) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: The metadata backup fails
-          description: A restore would have old topics, users and positions. 'barnabas status' says why.
+          summary: "The metadata backup is failing"
+          description: "A restore would bring back outdated topics, users and group offsets. 'barnabas status' shows the cause."
       # The condition covers a lag that is unknown, for which barnabas_link_lag_seconds has no series.
       - alert: LinkIsBehind
         expr: max by (link) (barnabas_link_condition{condition=~"behind|troubled"}) > 0
@@ -200,11 +200,11 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Link {{ $labels.link }} has problems, or is behind by more than link.lag.max.ms"
-          description: "A failover now would lose more than usual. 'barnabas link status {{ $labels.link }}' says how much, and why."
+          description: "A failover now would lose more records than usual. 'barnabas link status {{ $labels.link }}' shows the lag and its cause."
       - alert: LinkIsStopped
         expr: max by (link) (barnabas_link_condition{condition="stopped"}) > 0
         for: 30m
         labels: { severity: warning }
         annotations:
           summary: "Link {{ $labels.link }} is paused, or its reversal has not finished"
-          description: "Nothing is mirrored, and the source's retention may delete what is missing here. See 'barnabas link status {{ $labels.link }}'."
+          description: "Nothing is being mirrored, and retention on the source can delete records that this cluster does not have yet. See 'barnabas link status {{ $labels.link }}'."
