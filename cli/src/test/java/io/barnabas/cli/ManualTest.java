@@ -13,7 +13,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The manual tells of every command, and its examples work. */
+/** Checks that the Java example in the manual compiles. */
 class ManualTest {
 
     /** Tests run in their module's directory. */
@@ -40,20 +40,5 @@ class ManualTest {
                         source.toString());
 
         assertThat(exit).as(complaints.toString(StandardCharsets.UTF_8)).isZero();
-    }
-
-    @Test
-    void theManualNamesEveryCommand() throws IOException {
-        String manual = Files.readString(ROOT.resolve("docs/commands.md"));
-
-        assertThat(BarnabasTest.allCommands())
-                .filteredOn(path -> path.size() == 2
-                        || (path.size() == 1
-                                && BarnabasTest.ALL
-                                        .getSubcommands()
-                                        .get(path.getFirst())
-                                        .getSubcommands()
-                                        .isEmpty()))
-                .allSatisfy(path -> assertThat(manual).contains("`" + String.join(" ", path)));
     }
 }

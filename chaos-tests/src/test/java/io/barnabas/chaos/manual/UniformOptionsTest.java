@@ -24,7 +24,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Holds all commands to the rules of {@code docs/commands.md}. {@link UniformRunsTest} checks what the options do. */
+/** Holds all commands to the rules of {@code docs/reference/command-conventions.md}. {@link UniformRunsTest} checks what the options do. */
 class UniformOptionsTest {
 
     private static final Map<String, CommandSpec> COMMANDS = CommandLinesTest.commands()
@@ -74,7 +74,7 @@ class UniformOptionsTest {
 
     @Test
     void theManualNamesWhatDestroysData() throws IOException {
-        String section = Files.readString(Path.of("../docs/commands.md"))
+        String section = Files.readString(Path.of("../docs/reference/command-conventions.md"))
                 .split("## Commands that destroy data")[1]
                 .split("\n## ")[0];
 

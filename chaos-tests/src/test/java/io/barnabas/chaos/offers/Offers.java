@@ -228,7 +228,7 @@ final class Offers {
 
     /** Returns the metrics that the manual lists. A test of the metrics checks that this list is complete. */
     private static SortedSet<String> metrics() throws IOException {
-        return METRIC.matcher(resource("manual/docs/metrics.md"))
+        return METRIC.matcher(resource("manual/docs/reference/metrics.md"))
                 .results()
                 .map(found -> found.group())
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -102,7 +102,8 @@ class RemoteStorageCommandsTest {
                 .untilAsserted(() -> assertThat(succeed("status")).contains("metadata backed up"));
         String metrics = get("/metrics");
         assertThat(metrics).contains("barnabas_storage_partition_end_offset{partition=\"1\",topic=\"orders\"} 2500.0");
-        assertThat(names(Files.readString(Path.of("../docs/metrics.md")))).containsAll(names(metrics));
+        assertThat(names(Files.readString(Path.of("../docs/reference/metrics.md"))))
+                .containsAll(names(metrics));
         for (String file : List.of("dashboard.json", "alerts.yml")) {
             assertThat(names(Files.readString(Path.of("../conf/monitoring", file))))
                     .isSubsetOf(names(metrics));

@@ -23,19 +23,24 @@ public final class ClientMetricsConfigs {
     private static final SettingTable SUBSCRIPTION = new SettingTable("client metrics", "");
 
     public static final Setting<List<String>> METRICS = SUBSCRIPTION.add(
-            "metrics", items("*, or beginnings of names with commas between", names -> !names.contains("")), "", """
-            Metrics that clients report, such as org.apache.kafka.consumer for all of consumers.""");
+            "metrics",
+            items("*, or a comma-separated list of metric name prefixes", names -> !names.contains("")),
+            "",
+            """
+            Metrics that the clients report. For example, org.apache.kafka.consumer selects all consumer metrics.""");
     public static final Setting<Integer> INTERVAL_MS =
             SUBSCRIPTION.add("interval.ms", integer(100, 3_600_000), 300_000, """
-            Interval of the reports. Of several subscriptions of a client the shortest holds.""");
+            Interval at which the clients report. If a client matches several subscriptions, the shortest interval
+            applies.""");
     private static final Setting<List<String>> MATCH = SUBSCRIPTION.add(
             "match",
             items(
-                    "NAME=EXPRESSION with commas between, where NAME is one of " + String.join(", ", SELECTORS),
+                    "a comma-separated list of NAME=EXPRESSION, where NAME is one of " + String.join(", ", SELECTORS),
                     items -> items.stream().allMatch(ClientMetricsConfigs::isSelector)),
             "",
             """
-            Clients that are subscribed: those that match all of the regular expressions (RE2). None: all clients.""");
+            Selects the clients that match all of these regular expressions (RE2). If empty, the subscription applies
+            to all clients.""");
 
     private ClientMetricsConfigs() {}
 

@@ -20,50 +20,54 @@ public final class DynamicKeys {
     private static final Pattern LISTENER_PREFIX = Pattern.compile("^listener\\.name\\.[^.]+\\.");
 
     /** The settings that do not stand in {@code node.properties}. */
-    static final SettingTable ONLY_DYNAMIC = new SettingTable("node", "");
+    private static final SettingTable ONLY_DYNAMIC = new SettingTable("node", "");
 
     public static final Setting<Boolean> DRAINED = ONLY_DYNAMIC.add(NodeOverrides.DRAINED, bool(), false, """
-            Whether the node leads no partition while another replica can; 'barnabas node drain' sets it.""");
+            Whether the node is drained. A drained node leads a partition only if no other replica can. 'barnabas
+            node drain' sets it.""");
     public static final Setting<Boolean> DECOMMISSIONED =
             ONLY_DYNAMIC.add(NodeOverrides.DECOMMISSIONED, bool(), false, """
-            Whether the node gives up its replicas and its vote, and is unregistered once it has stopped; 'barnabas node
-            decommission' sets it.""");
+            Whether the node is being decommissioned. The node gives up its replicas and its vote, and is
+            unregistered after it stops. 'barnabas node decommission' sets it.""");
     public static final Setting<Boolean> MAY_VOTE = ONLY_DYNAMIC.add(NodeOverrides.MAY_VOTE, bool(), true, """
-            Whether the balancer may give the node a vote in the metadata quorum; 'barnabas quorum remove-voter' turns it off,
-            and 'barnabas quorum add-voter' on.""");
+            Whether the balancer can make the node a voter of the metadata quorum. 'barnabas quorum remove-voter'
+            sets it to false, and 'barnabas quorum add-voter' sets it to true.""");
     public static final Setting<Long> LEADER_THROTTLED_RATE =
             ONLY_DYNAMIC.add("leader.replication.throttled.rate", longInteger(0), Long.MAX_VALUE, """
-            Bytes a second that the node sends to replicas outside the ISR, of all partitions that
-            leader.replication.throttled.replicas names.""");
+            Maximum bytes per second that the node sends to replicas outside the ISR, in total for the partitions
+            listed in leader.replication.throttled.replicas.""");
     public static final Setting<Long> FOLLOWER_THROTTLED_RATE =
             ONLY_DYNAMIC.add("follower.replication.throttled.rate", longInteger(0), Long.MAX_VALUE, """
-            Bytes a second that the node receives for its replicas outside the ISR, of all partitions that
-            follower.replication.throttled.replicas names. Their leaders get equal parts.""");
+            Maximum bytes per second that the node receives for its replicas outside the ISR, in total for the
+            partitions listed in follower.replication.throttled.replicas. The rate is divided equally among their
+            leaders.""");
 
     public static final Setting<String> STORAGE_URL =
             ONLY_DYNAMIC.optional("storage.url", ValueType.text(), "s3://bucket/prefix", """
-            Bucket or shared directory for tiered topics and backups, for all nodes: s3://BUCKET/PREFIX, with
-            ?endpoint=URL&region=NAME where needed, or file:///DIRECTORY.""");
+            Bucket or shared directory for tiered topics and backups: s3://BUCKET/PREFIX or file:///DIRECTORY. Add
+            ?endpoint=URL&region=NAME to an S3 URL if needed.""");
     public static final Setting<Long> STORAGE_BACKUP_INTERVAL_MS =
             ONLY_DYNAMIC.add("storage.backup.interval.ms", longInteger(1_000), 60_000, """
-            Time between two uploads of the metadata, and of the records of a segment that is still open.""");
+            Interval at which the metadata, and the records of segments that are still open, are uploaded.""");
     public static final Setting<Long> STORAGE_BACKUP_RETENTION_MS =
             ONLY_DYNAMIC.add("storage.backup.retention.ms", longInteger(0), 604_800_000, """
-            Time for which deleted topics, deleted records and old metadata stay in the remote storage for 'barnabas restore'.""");
+            Time for which deleted topics, deleted records and old metadata are kept in remote storage for 'barnabas
+            restore'.""");
     public static final Setting<Long> STORAGE_CACHE_BYTES =
             ONLY_DYNAMIC.add("storage.cache.bytes", longInteger(16 << 20), 1 << 30, """
-            Disk space of a node for records that consumers read from the remote storage; at most a quarter of what is free.""");
+            Disk space on each node for caching records that consumers read from remote storage. The cache takes at
+            most a quarter of the free space.""");
     public static final Setting<Long> STORAGE_MAX_BACKLOG_BYTES =
             ONLY_DYNAMIC.add("storage.max.backlog.bytes", longInteger(-1), -1, """
-            Bytes by which a partition may exceed its local retention while uploads fail, before its producers are refused; -1
-            for until a disk is nearly full.""");
+            Number of bytes by which a partition can exceed its local retention while uploads fail, before produce
+            requests are rejected. With -1, they are rejected only when a disk is nearly full.""");
 
     public static final Setting<Long> REMOTE_COPY_BYTES_PER_SECOND =
             ONLY_DYNAMIC.add("remote.log.manager.copy.max.bytes.per.second", longInteger(1), Long.MAX_VALUE, """
-            Bytes a second that the node uploads to the remote storage, on average over whole segments.""");
+            Maximum rate at which the node uploads to remote storage, averaged over whole segments.""");
 
     static {
-        String threads = TopicConfigs.NO_EFFECT + "a node chooses these threads itself.";
+        String threads = TopicConfigs.NO_EFFECT + "the node manages these threads automatically.";
         ONLY_DYNAMIC.add("background.threads", integer(1), 10, threads);
         ONLY_DYNAMIC.add("log.cleaner.threads", integer(1), 1, threads);
         ONLY_DYNAMIC.add("num.io.threads", integer(1), 8, threads);
@@ -136,6 +140,11 @@ public final class DynamicKeys {
     /** Whether a setting has an effect only where the cluster has the balancer. */
     public static boolean needsBalancer(String key) {
         return BalanceKeys.contains(key) || key.equals(DECOMMISSIONED.name()) || key.equals(MAY_VOTE.name());
+    }
+
+    /** The settings that cannot be set in {@code node.properties}, by name. */
+    public static Map<String, Setting<?>> onlyDynamic() {
+        return ONLY_DYNAMIC.settings();
     }
 
     /** All these settings by name, except those of single listeners. */

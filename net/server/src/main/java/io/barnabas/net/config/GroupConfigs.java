@@ -28,109 +28,116 @@ import java.util.stream.Stream;
 public final class GroupConfigs {
 
     static final SettingTable COORDINATOR = new SettingTable("Consumer groups", """
-            Members of classic groups assign partitions themselves; the coordinator does it for consumer groups
-            (group.protocol=consumer).""");
+            In a classic group, the members assign the partitions. In a consumer group (group.protocol=consumer), the
+            coordinator assigns them.""");
 
     public static final Setting<Integer> MIN_SESSION_TIMEOUT_MS =
             COORDINATOR.add("group.min.session.timeout.ms", integer(1), 6000, """
-            Shortest session.timeout.ms that a member of a classic group may ask for.""");
+            Minimum session.timeout.ms that a member of a classic group can request.""");
     public static final Setting<Integer> MAX_SESSION_TIMEOUT_MS =
             COORDINATOR.add("group.max.session.timeout.ms", integer(1), 1_800_000, """
-            Longest session.timeout.ms that a member of a classic group may ask for.""");
+            Maximum session.timeout.ms that a member of a classic group can request.""");
     public static final Setting<Integer> INITIAL_REBALANCE_DELAY_MS =
             COORDINATOR.add("group.initial.rebalance.delay.ms", integer(0), 3000, """
-            Time that an empty classic group waits for more members before its first generation.""");
+            Time that an empty classic group waits for more members before its first rebalance.""");
     public static final Setting<Integer> MAX_SIZE =
             COORDINATOR.add("group.max.size", integer(1), Integer.MAX_VALUE, """
-            Largest number of members in a classic group.""");
+            Maximum number of members in a classic group.""");
     public static final Setting<Integer> CONSUMER_SESSION_TIMEOUT_MS =
             COORDINATOR.add("group.consumer.session.timeout.ms", integer(1), 45_000, """
             Time without a heartbeat after which a member is removed from a consumer group (KIP-848).""");
     public static final Setting<Integer> CONSUMER_HEARTBEAT_INTERVAL_MS =
             COORDINATOR.add("group.consumer.heartbeat.interval.ms", integer(1), 5000, """
-            Interval of heartbeats that members of consumer groups are told.""");
+            Heartbeat interval for the members of a consumer group.""");
     public static final Setting<Integer> CONSUMER_ASSIGNMENT_INTERVAL_MS =
             COORDINATOR.add("group.consumer.assignment.interval.ms", integer(0), 0, """
-            Shortest time between two assignments of a consumer group; changes gather meanwhile. Kafka's default is 1000.""");
+            Minimum time between two assignments of a consumer group. Changes during this time are combined. Kafka's
+            default is 1000.""");
     public static final Setting<Integer> CONSUMER_MAX_SIZE =
             COORDINATOR.add("group.consumer.max.size", integer(1), Integer.MAX_VALUE, """
-            Largest number of members in a consumer group.""");
+            Maximum number of members in a consumer group.""");
     public static final Setting<Integer> CONSUMER_REGEX_REFRESH_INTERVAL_MS =
             COORDINATOR.add("group.consumer.regex.refresh.interval.ms", integer(10_000), 600_000, """
-            Longest time until subscribed regular expressions are matched with the topics again.""");
+            Maximum time before regular expression subscriptions are matched against the topics again.""");
     public static final Setting<String> CONSUMER_MIGRATION_POLICY = COORDINATOR.add(
             "group.consumer.migration.policy",
             word("bidirectional", "upgrade", "downgrade", "disabled"),
             "bidirectional",
             """
-            Conversion of groups while they have members. upgrade: a classic group becomes a consumer group when a member with
-            the new protocol joins. downgrade: it becomes a classic one again when the last of these leaves. bidirectional:
-            both. disabled: neither.""");
+            Whether a group can change its protocol while it has members. With 'upgrade', a classic group becomes a
+            consumer group when a member joins with the consumer protocol. With 'downgrade', a consumer group becomes a
+            classic group when the last such member leaves. With 'bidirectional', both conversions are allowed, and
+            with 'disabled', neither is.""");
     public static final Setting<Integer> OFFSET_METADATA_MAX_BYTES =
             COORDINATOR.add("offset.metadata.max.bytes", integer(0), 4096, """
-            Longest metadata string of a committed offset.""");
+            Maximum size of the metadata string of a committed offset.""");
     public static final Setting<Integer> OFFSETS_RETENTION_MINUTES =
             COORDINATOR.add("offsets.retention.minutes", integer(1), 10_080, """
-            Time for which committed offsets are kept after the group has lost its last member, or the last one that subscribes
-            to the topic.""");
+            Time for which committed offsets are kept after the group becomes empty, or after the last member that
+            subscribes to the topic leaves.""");
     public static final Setting<Integer> OFFSETS_RETENTION_CHECK_INTERVAL_MS =
             COORDINATOR.add("offsets.retention.check.interval.ms", integer(1), 600_000, """
-            Interval at which coordinators look for expired offsets.""");
+            Interval at which coordinators check for expired offsets.""");
     public static final Setting<Integer> OFFSETS_TOPIC_NUM_PARTITIONS =
             COORDINATOR.add("offsets.topic.num.partitions", integer(1, 1_000), 50, """
-            Partitions of __consumer_offsets, the read-only view of groups and their offsets. The number is fixed when the first
-            group or reader appears, and has no effect on coordinators.""");
+            Number of partitions of __consumer_offsets, which is a read-only view of groups and their offsets. The
+            number is fixed when the first group or reader appears, and does not affect which node coordinates a
+            group.""");
 
     static final SettingTable SHARE_GROUPS = new SettingTable("Share groups", """
-            Members of a share group take records from a queue (KIP-932). A group can have settings of its own, as with
-            'barnabas config set group:NAME share.auto.offset.reset=earliest'.""");
+            The members of a share group consume a topic as a queue (KIP-932). A group can have its own settings, as
+            in 'barnabas config set group:NAME share.auto.offset.reset=earliest'.""");
 
     public static final Setting<Integer> SHARE_SESSION_TIMEOUT_MS =
             SHARE_GROUPS.add("group.share.session.timeout.ms", integer(1), 45_000, """
             Time without a heartbeat after which a member is removed from a share group.""");
     public static final Setting<Integer> SHARE_HEARTBEAT_INTERVAL_MS =
             SHARE_GROUPS.add("group.share.heartbeat.interval.ms", integer(1), 5000, """
-            Interval of heartbeats that members of share groups are told.""");
+            Heartbeat interval for the members of a share group.""");
     public static final Setting<Integer> SHARE_MAX_SIZE =
             SHARE_GROUPS.add("group.share.max.size", integer(1), 200, """
-            Largest number of members in a share group.""");
+            Maximum number of members in a share group.""");
     public static final Setting<Integer> SHARE_MAX_SESSIONS =
             SHARE_GROUPS.add("group.share.max.share.sessions", integer(1), 2000, """
-            Largest number of share groups' members that read from one node at a time.""");
+            Maximum number of share group members that can fetch from one node at the same time.""");
 
     static final SettingTable STREAMS_GROUPS = new SettingTable("Streams groups", """
-            The coordinator assigns the tasks of Kafka Streams applications with group.protocol=streams (KIP-1071).""");
+            These settings apply to Kafka Streams applications with group.protocol=streams, whose tasks the
+            coordinator assigns (KIP-1071).""");
 
     public static final Setting<Integer> STREAMS_SESSION_TIMEOUT_MS =
             STREAMS_GROUPS.add("group.streams.session.timeout.ms", integer(1), 45_000, """
             Time without a heartbeat after which a member is removed from a Streams group.""");
     public static final Setting<Integer> STREAMS_HEARTBEAT_INTERVAL_MS =
             STREAMS_GROUPS.add("group.streams.heartbeat.interval.ms", integer(1), 5000, """
-            Interval of heartbeats that members of Streams groups are told.""");
+            Heartbeat interval for the members of a Streams group.""");
     public static final Setting<Integer> STREAMS_MAX_SIZE =
             STREAMS_GROUPS.add("group.streams.max.size", integer(1), Integer.MAX_VALUE, """
-            Largest number of members in a Streams group. Each stream thread is a member.""");
+            Maximum number of members in a Streams group. Each stream thread is a member.""");
     public static final Setting<Integer> STREAMS_INITIAL_REBALANCE_DELAY_MS =
             STREAMS_GROUPS.add("group.streams.initial.rebalance.delay.ms", integer(0), 3000, """
             Time that an empty Streams group waits for more members before it assigns tasks.""");
     public static final Setting<Integer> STREAMS_ASSIGNMENT_INTERVAL_MS =
             STREAMS_GROUPS.add("group.streams.assignment.interval.ms", integer(0), 0, """
-            Shortest time between two assignments of a Streams group; changes gather meanwhile. Kafka's default is 1000.""");
+            Minimum time between two assignments of a Streams group. Changes during this time are combined. Kafka's
+            default is 1000.""");
     public static final Setting<Integer> STREAMS_NUM_STANDBY_REPLICAS =
             STREAMS_GROUPS.add("group.streams.num.standby.replicas", integer(0), 0, """
-            Number of other processes that keep a copy of the state of each task.""");
+            Number of standby replicas of each task's state, kept by other processes.""");
     public static final Setting<List<String>> STREAMS_RACK_AWARE_ASSIGNMENT_TAGS = STREAMS_GROUPS.add(
             "group.streams.rack.aware.assignment.tags",
-            ValueType.items("up to 20 different names with commas between", GroupConfigs::areTags),
+            ValueType.items("a comma-separated list of up to 20 different names", GroupConfigs::areTags),
             "",
             """
-            Names of the client tags in whose values the processes with copies of one task should differ.""");
+            Client tags for rack-aware assignment. The replicas of a task are placed on processes with different
+            values for these tags, where possible.""");
     public static final Setting<Integer> STREAMS_TASK_OFFSET_INTERVAL_MS =
             STREAMS_GROUPS.add("group.streams.task.offset.interval.ms", integer(1), 60_000, """
-            Interval at which members report the changelog offsets of the state that they have.""");
+            Interval at which members report the changelog offsets of their local state.""");
     public static final Setting<Long> STREAMS_ACCEPTABLE_RECOVERY_LAG =
             STREAMS_GROUPS.add("group.streams.acceptable.recovery.lag", longInteger(0), 10_000, """
-            Lag up to which a warm-up task counts as caught up. Members are told it, but no warm-up tasks are assigned.""");
+            Maximum lag at which a warm-up task counts as caught up. The value is sent to members, but no warm-up
+            tasks are assigned.""");
 
     /** The settings that a group can have itself. */
     private static final SettingTable GROUP = new SettingTable("group", "");
@@ -142,45 +149,46 @@ public final class GroupConfigs {
 
     public static final Setting<Integer> RECORD_LOCK_DURATION_MS = GROUP.overriding(
             SHARE_GROUPS.add("group.share.record.lock.duration.ms", integer(1_000, 3_600_000), 30_000, """
-            Time that a member may work on a record before another member gets it."""),
+            Time that a member has to process a record before the record is delivered to another member."""),
             "share.record.lock.duration.ms");
     public static final Setting<Integer> DELIVERY_COUNT_LIMIT = GROUP.overriding(
             SHARE_GROUPS.add("group.share.delivery.count.limit", integer(2, 25), 5, """
-            Number of deliveries after which a record is given up."""), "share.delivery.count.limit");
+            Maximum number of delivery attempts for a record."""), "share.delivery.count.limit");
     public static final Setting<Integer> PARTITION_MAX_RECORD_LOCKS = GROUP.overriding(
             SHARE_GROUPS.add("group.share.partition.max.record.locks", integer(100, 10_000), 2000, """
-            Largest number of delivered records of a partition that are unfinished. While there are more, nothing new is
-            delivered."""),
+            Maximum number of records of a partition that are delivered but not finished. Above this number, no new
+            records are delivered."""),
             "share.partition.max.record.locks");
     public static final Setting<String> AUTO_OFFSET_RESET = GROUP.add(
             "share.auto.offset.reset",
             text("earliest, latest, or by_duration:PT1H for an hour ago", GroupConfigs::isReset),
             "latest",
             """
-            Position where the share group begins in a partition that it has never read.""");
+            Where the share group starts in a partition that it has never read.""");
     public static final Setting<String> ISOLATION_LEVEL =
             GROUP.add("share.isolation.level", oneOf("read_uncommitted", "read_committed"), "read_uncommitted", """
-            Whether the share group gets records of transactions that are not committed.""");
+            Whether the share group receives the records of open and aborted transactions.""");
     public static final Setting<Boolean> RENEW_ACKNOWLEDGE_ENABLE =
             GROUP.add("share.renew.acknowledge.enable", bool(), true, """
-            Whether members of the share group may ask for more time for a record.""");
+            Whether members of the share group can renew the lock on a record to get more processing time.""");
     public static final Setting<Long> RETRY_BACKOFF_MS = GROUP.add("share.retry.backoff.ms", backoff(), 0, """
-            Time until a record that a member has released is delivered again, twice as long after each further delivery.""");
+            Delay before a released record is delivered again. The delay doubles with each further delivery.""");
     public static final Setting<Long> RETRY_BACKOFF_MAX_MS =
             GROUP.add("share.retry.backoff.max.ms", backoff(), 3_600_000, """
-            Longest time until a released record is delivered again.""");
+            Maximum delay before a released record is delivered again.""");
     public static final Setting<String> DEAD_LETTER_TOPIC = GROUP.add(
             "errors.deadletterqueue.topic.name",
             text(
-                    "nothing, or dlq. with up to 245 letters, digits, '.', '_' and '-' behind it",
+                    "an empty value, or 'dlq.' followed by up to 245 letters, digits, '.', '_' and '-'",
                     GroupConfigs::isDeadLetterTopic),
             "",
             """
-            Topic that gets the records which the share group has given up (KIP-1191). It is created when it is needed. Without
-            one they are dropped.""");
+            Dead-letter topic for records that are rejected or reach the delivery limit (KIP-1191). The topic is
+            created when it is needed. If empty, such records are skipped.""");
     public static final Setting<Boolean> DEAD_LETTER_COPY =
             GROUP.add("errors.deadletterqueue.copy.record.enable", bool(), true, """
-            Whether dead letters are whole records. Otherwise they only say where the record is, as long as it is there.""");
+            Whether a dead letter contains the whole record. If false, it only points to the original record, which
+            retention can delete.""");
 
     /** A node's setting that is the least or the greatest value of a group's setting. */
     private record Bound(Setting<Integer> own, Setting<Integer> limit, boolean isMax) {
@@ -228,12 +236,23 @@ public final class GroupConfigs {
                 "streams.assignor.name",
                 oneOf(StickyTaskAssignor.NAME),
                 StickyTaskAssignor.NAME,
-                "Assignor of the tasks.");
-        GROUP.add("streams.num.warmup.replicas", integer(0, 20), 2, "No effect: no warm-up tasks are assigned.");
+                "Assignor that assigns the tasks of a Streams group.");
         GROUP.add(
-                "share.assignment.interval.ms", integer(0, 15_000), 0, "No effect: share groups are assigned at once.");
+                "streams.num.warmup.replicas",
+                integer(0, 20),
+                2,
+                TopicConfigs.NO_EFFECT + "no warm-up tasks are assigned.");
+        GROUP.add(
+                "share.assignment.interval.ms",
+                integer(0, 15_000),
+                0,
+                TopicConfigs.NO_EFFECT + "share groups are assigned immediately.");
         for (String kind : List.of("consumer", "share", "streams")) {
-            GROUP.add(kind + ".assignor.offload.enable", bool(), true, "No effect: the coordinator's thread assigns.");
+            GROUP.add(
+                    kind + ".assignor.offload.enable",
+                    bool(),
+                    true,
+                    TopicConfigs.NO_EFFECT + "assignments are computed on the coordinator's thread.");
         }
     }
 
@@ -294,7 +313,7 @@ public final class GroupConfigs {
     /** Adds a bound under Kafka's name: {@code group.streams.max.x} for {@code streams.x} or {@code streams.num.x}. */
     private static void bound(SettingTable table, Setting<Integer> own, boolean isMax, int value) {
         String name = "group." + own.name().replaceFirst("\\.(num\\.)?", isMax ? ".max." : ".min.");
-        String description = (isMax ? "Greatest " : "Least ") + own.name() + " that a group can be given.";
+        String description = (isMax ? "Maximum " : "Minimum ") + own.name() + " that can be set for a group.";
         BOUNDS.add(new Bound(own, table.add(name, own.type(), value, description), isMax));
     }
 

@@ -6,11 +6,12 @@ import static io.barnabas.net.config.ValueType.longInteger;
 public final class LinkKeys {
 
     static final SettingTable LINKS = new SettingTable("Links to other clusters", """
-            These apply to all links of a standby cluster. Keep them equal on all nodes, best with 'barnabas config set
-            nodes'.""");
+            These settings apply to all links of a standby cluster. Keep them equal on all nodes. The easiest way is
+            'barnabas config set nodes'.""");
 
     public static final Setting<Long> LAG_MAX_MS = LINKS.add("link.lag.max.ms", longInteger(1_000), 60_000, """
-            Lag of a link's records, groups or topics above which 'barnabas status' warns and the alert fires.""");
+            Lag of a link's records, groups or topics above which 'barnabas status' reports a warning and the alert
+            fires.""");
 
     private LinkKeys() {}
 }

@@ -20,42 +20,44 @@ import java.util.stream.Stream;
 public final class SecurityKeys {
 
     static final SettingTable RAFT_TLS = new SettingTable("TLS between nodes", """
-            Without these settings the Raft ports are neither encrypted nor authenticated: keep them inside a network that you
-            trust. With them nodes speak TLS 1.3, and each must show a certificate. Set all three on every node, or none.""");
+            Without these settings, the Raft ports are neither encrypted nor authenticated, so keep them inside a
+            trusted network. With these settings, nodes use TLS 1.3 and each node must present a certificate. Set all
+            three on every node, or none.""");
 
     public static final Setting<String> RAFT_CERTIFICATE_CHAIN =
             RAFT_TLS.optional("raft.ssl.certificate.chain.location", file(), "node.crt", """
-            PEM file with the node's certificate and those between it and a trusted one.""");
+            PEM file with the node's certificate and any intermediate certificates.""");
     public static final Setting<String> RAFT_PRIVATE_KEY =
             RAFT_TLS.optional("raft.ssl.private.key.location", file(), "node.key", """
-            PEM file with the key of the node's certificate, not encrypted.""");
+            PEM file with the unencrypted private key of the node's certificate.""");
     public static final Setting<String> RAFT_TRUSTED =
             RAFT_TLS.optional("raft.ssl.trust.certificates.location", file(), "ca.crt", """
-            PEM file with the authority's certificates, which sign those of the nodes and no others.""");
+            PEM file with the trusted CA certificates. The CA must sign only the certificates of nodes.""");
 
-    static final SettingTable TLS = new SettingTable("TLS of clients", """
-            For listeners with SSL. One listener can have values of its own, as in listener.name.external.ssl.keystore.location.""");
+    static final SettingTable TLS = new SettingTable("TLS for clients", """
+            These settings apply to listeners that use SSL. To override one for a single listener, add a prefix, as
+            in listener.name.external.ssl.keystore.location.""");
 
     public static final Setting<String> KEY_STORE = TLS.optional("ssl.keystore.location", text(), "tls/node.pem", """
-            File with the node's certificate, those between it and a trusted one, and its key. It is read again when it
-            changes.""");
+            Key store with the node's certificate, any intermediate certificates, and the private key. The file is
+            reloaded when it changes.""");
 
     static {
         TLS.add("ssl.keystore.type", storeType(), "PEM", """
-            Format of ssl.keystore.location: PEM, PKCS12 or JKS. The last two are recognized by the content, too.""");
+            Format of ssl.keystore.location. PKCS12 and JKS files are also detected by their content.""");
         TLS.optional("ssl.keystore.password", password(), "", """
             Password of ssl.keystore.location.""");
         TLS.optional("ssl.key.password", password(), "", """
-            Password of the key in ssl.keystore.location, when it has one of its own.""");
+            Password of the private key in ssl.keystore.location, if the key has its own password.""");
     }
 
     public static final Setting<String> TRUST_STORE =
             TLS.optional("ssl.truststore.location", text(), "tls/ca.pem", """
-            File with the authorities' certificates, which sign those of clients. It is read again when it changes.""");
+            Trust store with the CA certificates that sign client certificates. The file is reloaded when it changes.""");
 
     static {
         TLS.add("ssl.truststore.type", storeType(), "PEM", """
-            Format of ssl.truststore.location: PEM, PKCS12 or JKS. The last two are recognized by the content, too.""");
+            Format of ssl.truststore.location. PKCS12 and JKS files are also detected by their content.""");
         TLS.optional("ssl.truststore.password", password(), "", """
             Password of ssl.truststore.location.""");
         TLS.add(
@@ -63,81 +65,83 @@ public final class SecurityKeys {
                 listOf("TLSv1.2 or TLSv1.3", Set.of("TLSv1.2", "TLSv1.3")::contains),
                 "TLSv1.2,TLSv1.3",
                 """
-            Versions of TLS that clients may use.""");
+            TLS versions that clients can use.""");
         TLS.optional(
                 "ssl.cipher.suites", listOf("a cipher suite", item -> !item.isEmpty()), "TLS_AES_256_GCM_SHA384", """
-            Cipher suites that clients may use. Not set: those that the TLS library takes for safe.""");
+            Cipher suites that clients can use. If not set, the defaults of the TLS library apply.""");
     }
 
     public static final Setting<String> CLIENT_AUTH =
             TLS.add("ssl.client.auth", word("none", "requested", "required"), "none", """
-            Whether clients must show a certificate that an authority in ssl.truststore.location has signed: none, requested or
-            required.""");
+            Whether clients must present a certificate that is signed by a CA in ssl.truststore.location.""");
     public static final Setting<String> MAPPING_RULES = TLS.add("ssl.principal.mapping.rules", text(), "DEFAULT", """
-            Rules that turn the subject of a client's certificate into a user name: RULE:pattern/replacement/ with L or U
-            behind it for small or capital letters, several with commas between; the first that fits counts. DEFAULT is the
-            whole subject.""");
+            Comma-separated rules that map the subject of a client certificate to a user name. A rule has the form
+            RULE:pattern/replacement/ and can end in L or U to convert the name to lower or upper case. The first
+            matching rule applies. DEFAULT uses the whole subject.""");
 
-    static final SettingTable LOGINS = new SettingTable("Authentication of clients", "For listeners with SASL.");
+    static final SettingTable LOGINS =
+            new SettingTable("Client authentication", "These settings apply to listeners that use SASL.");
 
     public static final Setting<List<String>> MECHANISMS = LOGINS.add(
             "sasl.enabled.mechanisms",
             listOf("SCRAM-SHA-256, SCRAM-SHA-512, PLAIN, OAUTHBEARER or GSSAPI", Mechanisms.ALL::contains),
             "SCRAM-SHA-256,SCRAM-SHA-512",
             """
-            Mechanisms by which clients log in. Kafka's default is GSSAPI (Kerberos).""");
+            SASL mechanisms that clients can authenticate with. Kafka's default is GSSAPI (Kerberos).""");
     public static final Setting<Long> MAX_REAUTH_MS = LOGINS.add("connections.max.reauth.ms", longInteger(0), 0, """
-            Time after which a client logs in again on the same connection (KIP-368); 0 for never.""");
+            Time after which a client must authenticate again on the same connection (KIP-368). 0 means never.""");
     public static final Setting<Integer> FAILURE_DELAY_MS =
             LOGINS.add("connection.failed.authentication.delay.ms", integer(0, 60_000), 100, """
-            Delay of the answer to a login that failed.""");
+            Delay before the node responds to a failed authentication.""");
     public static final Setting<String> TOKEN_KEYS = LOGINS.optional(
             "sasl.oauthbearer.jwks.endpoint.url",
-            text("an address that begins with https:, http: or file:", SecurityKeys::isAddress),
+            text("a URL that starts with https:, http: or file:", SecurityKeys::isAddress),
             "https://issuer.example/keys",
             """
-            Address of the keys that sign OAUTHBEARER tokens (JWKS). Required for OAUTHBEARER.""");
+            URL of the keys (JWKS) that verify OAUTHBEARER tokens. Required for OAUTHBEARER.""");
     public static final Setting<String> TOKEN_ISSUER =
             LOGINS.optional("sasl.oauthbearer.expected.issuer", text(), "https://issuer.example", """
-            Issuer that tokens must name. Required for OAUTHBEARER.""");
+            Issuer that a token must have. Required for OAUTHBEARER.""");
     public static final Setting<List<String>> TOKEN_AUDIENCE = LOGINS.optional(
             "sasl.oauthbearer.expected.audience", listOf("a name", item -> !item.isEmpty()), "barnabas", """
-            Audience that tokens must name; one of several suffices. Required for OAUTHBEARER.""");
+            Accepted audiences. A token must have at least one of them. Required for OAUTHBEARER.""");
     public static final Setting<String> TOKEN_SUBJECT =
             LOGINS.add("sasl.oauthbearer.sub.claim.name", text(), "sub", """
-            Claim of a token that has the user's name.""");
+            Token claim that contains the user name.""");
     public static final Setting<Integer> TOKEN_SKEW =
             LOGINS.add("sasl.oauthbearer.clock.skew.seconds", integer(0, 3_600), 30, """
-            Largest difference between the clocks of the issuer and the node.""");
+            Maximum allowed difference between the clocks of the issuer and the node.""");
 
     public static final Setting<String> KERBEROS_JAAS = LOGINS.optional("sasl.jaas.config", password(), "", """
-            JAAS entry of Krb5LoginModule with the node's keyTab and principal, for GSSAPI only. Kafka's
-            listener.name.NAME.gssapi.sasl.jaas.config is understood too, and holds for all listeners. Not set: the entry
-            KafkaServer of the JVM's JAAS file.""");
+            JAAS entry for Krb5LoginModule with the node's keyTab and principal, used only for GSSAPI. Kafka's
+            listener.name.NAME.gssapi.sasl.jaas.config is also accepted, and applies to all listeners. If not set,
+            the KafkaServer entry of the JVM's JAAS file is used.""");
     public static final Setting<String> KERBEROS_SERVICE =
-            LOGINS.add("sasl.kerberos.service.name", text("any text", name -> true), "kafka", """
-            Service that Kerberos tickets must be for, when the JAAS entry accepts every principal of its keytab.""");
+            LOGINS.add("sasl.kerberos.service.name", text("any string", name -> true), "kafka", """
+            Service name that Kerberos tickets must be issued for, if the JAAS entry accepts every principal in its
+            keytab.""");
     public static final Setting<List<String>> KERBEROS_RULES = LOGINS.add(
             "sasl.kerberos.principal.to.local.rules",
             listOf("DEFAULT or a RULE as in Kafka", Kerberos::isRule),
             "DEFAULT",
             """
-            Rules that turn a Kerberos principal into a user name; the first that fits counts. DEFAULT is the first part of a
-            principal of the default realm.""");
+            Rules that map a Kerberos principal to a user name. The first matching rule applies. DEFAULT uses the
+            first component of a principal in the default realm.""");
 
     public static final Setting<String> DELEGATION_SECRET =
             LOGINS.optional("delegation.token.secret.key", password(), "", """
-            Key from which the passwords of delegation tokens are derived: a long random text, the same on all nodes. Another
-            key invalidates all tokens. Not set or empty: no delegation tokens.""");
+            Secret from which the passwords of delegation tokens are derived. Use a long random string that is the
+            same on all nodes. Changing the secret invalidates all tokens. If it is empty or not set, delegation
+            tokens are disabled.""");
     public static final Setting<Long> DELEGATION_MAX_LIFETIME_MS =
             LOGINS.add("delegation.token.max.lifetime.ms", longInteger(1), 604_800_000, """
-            Age beyond which a delegation token cannot be renewed.""");
+            Maximum lifetime of a delegation token, beyond which it cannot be renewed.""");
     public static final Setting<Long> DELEGATION_EXPIRY_MS =
             LOGINS.add("delegation.token.expiry.time.ms", longInteger(1), 86_400_000, """
-            Time for which a delegation token is valid after its creation or a renewal.""");
+            Time for which a delegation token is valid after it is created or renewed.""");
     public static final Setting<Long> DELEGATION_CHECK_MS =
             LOGINS.add("delegation.token.expiry.check.interval.ms", longInteger(1), 3_600_000, """
-            Time between two removals of expired delegation tokens. Logins are refused from the moment of expiry.""");
+            Interval at which expired delegation tokens are removed. A token is rejected as soon as it expires.""");
 
     static final SettingTable ACCESS = new SettingTable("Authorization", "");
 
@@ -145,20 +149,20 @@ public final class SecurityKeys {
 
     public static final Setting<String> AUTHORIZER = ACCESS.add(
             "authorizer.class.name",
-            text("nothing, or " + STANDARD_AUTHORIZER, Set.of("", STANDARD_AUTHORIZER)::contains),
+            text("an empty value or " + STANDARD_AUTHORIZER, Set.of("", STANDARD_AUTHORIZER)::contains),
             "",
             """
-            Authorizer of requests. Empty: everybody may do everything. With Kafka's name for it,
-            org.apache.kafka.metadata.authorizer.StandardAuthorizer, clients may do only what access rules (ACLs) allow.""");
-    public static final Setting<String> SUPER_USERS =
-            ACCESS.add("super.users", text("User:name, or several with ';' between", SecurityKeys::areUsers), "", """
-            Users who may do everything, whatever the access rules say: User:admin;User:anna.""");
+            Authorizer for requests. If empty, every client has all permissions. With Kafka's StandardAuthorizer,
+            clients can do only what ACLs allow.""");
+    public static final Setting<String> SUPER_USERS = ACCESS.add(
+            "super.users", text("User:name, or a semicolon-separated list of them", SecurityKeys::areUsers), "", """
+            Users who have all permissions regardless of ACLs, such as User:admin;User:anna.""");
     public static final Setting<Boolean> OPEN_WITHOUT_RULES =
             ACCESS.add("allow.everyone.if.no.acl.found", bool(), false, """
-            Whether everybody may do everything to topics, groups and the like that have no access rules.""");
+            Whether every user has all permissions on topics, groups and other resources that have no ACLs.""");
     public static final Setting<Boolean> INSECURE_LISTENERS = ACCESS.add("insecure.listeners", bool(), false, """
-            Whether the node may listen without authentication on addresses that other machines reach. Everybody who reaches
-            such an address may do everything.""");
+            Whether the node can listen without authentication on addresses that other machines can reach. Anyone who
+            can reach such an address has all permissions.""");
 
     private SecurityKeys() {}
 

@@ -40,18 +40,18 @@ public final class TopicConfigs {
 
     private static final Set<String> POLICIES = Set.of("compact", "delete");
     private static final String ROLL =
-            "Age at which a segment file is rolled, by the clock or by the timestamps of records that retention.ms will delete.";
-    private static final String DELETE = "Age of the newest record at which a segment is deleted.";
-    static final String NO_EFFECT = "Accepted for tools that set it, without effect: ";
+            "Age at which a segment is rolled. The age is measured by the clock, or by record timestamps if retention.ms will delete the records.";
+    private static final String DELETE = "Time for which a segment is kept, measured from its newest record.";
+    static final String NO_EFFECT = "Accepted for compatibility, but has no effect: ";
 
-    static final SettingTable DEFAULTS = new SettingTable("Defaults of topics", "");
+    static final SettingTable DEFAULTS = new SettingTable("Topic defaults", "");
 
     private static final SettingTable TOPIC = new SettingTable("topic", "");
 
     public static final Setting<Integer> MESSAGE_MAX_BYTES =
             DEFAULTS.add("message.max.bytes", integer(1, RAFT_TAKES), 1_048_588, """
-            Largest record batch, in bytes, compressed as it is stored. Topics can allow up to 16 MB, or message.max.bytes
-            if that is more.""");
+            Maximum size of a record batch as it is stored, after compression. A topic can allow up to 16 MB, or up
+            to the node's message.max.bytes if that is greater.""");
     private static final Setting<Integer> MAX_MESSAGE_BYTES = TOPIC.overriding(MESSAGE_MAX_BYTES, "max.message.bytes");
     private static final Setting<Integer> MAX_DECOMPRESSED_MESSAGE_BYTES = both(
             "max.decompressed.message.bytes",
@@ -59,34 +59,37 @@ public final class TopicConfigs {
             integer(1, Integer.MAX_VALUE - 8),
             Integer.MAX_VALUE - 8,
             """
-            Largest record in a compressed batch, in bytes when it is decompressed.""");
+            Maximum size of a record in a compressed batch, after decompression.""");
     public static final Setting<Integer> MIN_INSYNC_REPLICAS =
             both("min.insync.replicas", "min.insync.replicas", integer(1), 1, """
-            Number of replicas that must have a record before acks=all is answered. A majority must in any case.""");
+            Minimum number of replicas that must have a record before a write with acks=all is acknowledged. A
+            majority is always required, even if this value is lower.""");
 
     private static final Setting<Integer> SEGMENT_BYTES =
             both("segment.bytes", "log.segment.bytes", integer(1 << 20), 1 << 30, """
-            Largest segment file. It is rolled before it grows past this size.""");
+            Maximum size of a segment file. A new segment is started before the file would exceed this size.""");
     private static final Setting<Integer> INTERNAL_SEGMENT_BYTES =
             TOPIC.add("internal.segment.bytes", integer(1).orMinusOne(" for segment.bytes,"), -1, """
-            Replaces segment.bytes and may be below 1 MB, for tests of retention and compaction. It is shown only for topics
-            that set it.""");
+            Overrides segment.bytes and can be smaller than 1 MB, for testing retention and compaction. It is shown
+            only for topics that set it.""");
     private static final Setting<Long> SEGMENT_MS = TOPIC.overriding(
             List.of(
-                    DEFAULTS.optional("log.roll.ms", longInteger(1), "604800000", ROLL + " Not set: log.roll.hours."),
+                    DEFAULTS.optional(
+                            "log.roll.ms", longInteger(1), "604800000", ROLL + " If not set, log.roll.hours applies."),
                     DEFAULTS.add("log.roll.hours", integer(1), 168, "The same as log.roll.ms, in hours.")),
             "segment.ms",
             longInteger(1),
             ROLL);
     private static final Setting<Integer> INDEX_INTERVAL_BYTES =
             both("index.interval.bytes", "log.index.interval.bytes", integer(0), 4096, """
-            Least number of bytes between two entries of the offset and time index. For batches of 4 KB or more it
-            is at least 64 KB.""");
+            Minimum number of bytes between two entries in the offset and time index. For batches of 4 KB or more,
+            the interval is at least 64 KB.""");
 
     private static final Setting<List<String>> LOG_CLEANUP_POLICY =
             DEFAULTS.add("log.cleanup.policy", policies(POLICIES::containsAll), "delete", """
-            Treatment of old records. delete: segments are deleted by retention.ms and retention.bytes. compact: the newest
-            record of each key stays. Both: both. None: all records stay.""");
+            How old records are removed. With 'delete', segments are deleted according to retention.ms and
+            retention.bytes. With 'compact', the latest record of each key is kept. You can combine both policies. If
+            empty, all records are kept.""");
     private static final Setting<List<String>> CLEANUP_POLICY = TOPIC.overriding(
             List.of(LOG_CLEANUP_POLICY),
             "cleanup.policy",
@@ -98,34 +101,35 @@ public final class TopicConfigs {
                             "log.retention.ms",
                             never(longInteger(1)),
                             "604800000",
-                            DELETE + " Not set: log.retention.minutes."),
+                            DELETE + " If not set, log.retention.minutes applies."),
                     DEFAULTS.optional("log.retention.minutes", never(integer(1)), "10080", """
-                    The same as log.retention.ms, in minutes. Not set: log.retention.hours."""),
+                    The same as log.retention.ms, in minutes. If not set, log.retention.hours applies."""),
                     DEFAULTS.add(
                             "log.retention.hours", never(integer(1)), 168, "The same as log.retention.ms, in hours.")),
             "retention.ms",
             longInteger(-1),
-            DELETE + " -1 for never.");
+            DELETE + " -1 means forever.");
     private static final Setting<Long> RETENTION_BYTES =
             both("retention.bytes", "log.retention.bytes", longInteger(-1), -1, """
-            Size above which a partition's oldest segments are deleted; -1 for no limit.""");
+            Size of a partition above which its oldest segments are deleted. -1 means no limit.""");
 
     private static final Setting<Long> DELETE_RETENTION_MS =
             both("delete.retention.ms", "log.cleaner.delete.retention.ms", longInteger(0), 86_400_000, """
-            Time for which compaction keeps a record without a value, so that consumers learn that its key is deleted.""");
+            Time for which compaction keeps a tombstone (a record with a null value), so that consumers see that its
+            key was deleted.""");
     private static final Setting<Long> MIN_COMPACTION_LAG_MS =
             both("min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms", longInteger(0), 0, """
-            Age below which a record is not compacted.""");
+            Minimum age of a record before it can be compacted.""");
     private static final Setting<Long> MAX_COMPACTION_LAG_MS =
             both("max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms", longInteger(1), Long.MAX_VALUE, """
-            Age of a record at which its log is compacted however little there is to gain.""");
+            Age of an uncompacted record at which its log is compacted, regardless of the dirty ratio.""");
     private static final Setting<Double> MIN_CLEANABLE_DIRTY_RATIO = both(
             "min.cleanable.dirty.ratio",
             "log.cleaner.min.cleanable.ratio",
             decimal("a number from 0 to 1", ratio -> ratio >= 0 && ratio <= 1),
             0.5,
             """
-            Share of a log that is not compacted yet at which compaction begins.""");
+            Fraction of a log that must be uncompacted before compaction starts.""");
 
     private static final Setting<String> TIMESTAMP_TYPE = both(
             "message.timestamp.type",
@@ -133,17 +137,18 @@ public final class TopicConfigs {
             oneOf("CreateTime", "LogAppendTime"),
             "CreateTime",
             """
-            Source of the records' timestamps: the producer (CreateTime), or the leader's clock when it appends them.""");
+            Source of record timestamps: the producer (CreateTime), or the leader's clock at the time of the append
+            (LogAppendTime).""");
     private static final Setting<Long> TIMESTAMP_BEFORE_MAX_MS = both(
             "message.timestamp.before.max.ms",
             "log.message.timestamp.before.max.ms",
             longInteger(0),
             Long.MAX_VALUE,
             """
-            Largest time by which a producer's timestamp may lie behind the leader's clock.""");
+            Maximum time by which a producer's timestamp can be behind the leader's clock.""");
     private static final Setting<Long> TIMESTAMP_AFTER_MAX_MS = both(
             "message.timestamp.after.max.ms", "log.message.timestamp.after.max.ms", longInteger(0), 3_600_000, """
-            Largest time by which a producer's timestamp may lie ahead of the leader's clock.""");
+            Maximum time by which a producer's timestamp can be ahead of the leader's clock.""");
 
     private static final Setting<String> COMPRESSION_TYPE = both(
             "compression.type",
@@ -151,8 +156,8 @@ public final class TopicConfigs {
             oneOf("producer", "uncompressed", "gzip", "snappy", "lz4", "zstd"),
             "producer",
             """
-            Codec of stored batches. producer: as they come. gzip, snappy, lz4, zstd or uncompressed: the leader converts
-            batches that come otherwise.""");
+            Compression codec of stored batches. With 'producer', batches are stored as they were sent. With any other
+            value, the leader converts batches that use a different codec.""");
     private static final Setting<Integer> GZIP_LEVEL =
             level("gzip", integer(1, 9).orMinusOne(""), -1);
     private static final Setting<Integer> LZ4_LEVEL = level("lz4", integer(1, 17), 9);
@@ -160,15 +165,15 @@ public final class TopicConfigs {
 
     public static final Setting<String> FOLLOWS =
             TOPIC.add("follows", text("the id of a cluster", value -> true), "", """
-            Ids of the cluster and the topic of which this topic is a copy, as 'barnabas follow' or a link sets them. Clients
-            cannot write to it meanwhile.""");
+            IDs of the source cluster and topic that this topic mirrors. 'barnabas follow' or a link sets it. While
+            it is set, clients cannot write to the topic.""");
 
     public static final Setting<Boolean> DELAY_ENABLE = TOPIC.add(ScheduleTopics.ENABLE, bool(), false, """
-            Whether records can be scheduled for the topic, in its schedule topic later.TOPIC. Records that are waiting when
-            it is switched off are still delivered.""");
+            Whether records can be scheduled for delayed delivery to the topic, through its schedule topic
+            later.TOPIC. Records that are waiting when it is disabled are still delivered.""");
     public static final Setting<Long> DELAY_MAX_MS = TOPIC.add(
             ScheduleTopics.MAX_DELAY, longInteger(1), Duration.ofDays(366).toMillis(), """
-            Longest time for which a record can be scheduled ahead.""");
+            Maximum delay with which a record can be scheduled.""");
     public static final Setting<Boolean> DELAY_SCHEDULE = TOPIC.add(ScheduleTopics.MARK, bool(), false, """
             Whether this is the schedule topic of another topic. The cluster sets it.""");
 
@@ -184,49 +189,62 @@ public final class TopicConfigs {
             Context of the schema registry in which the records' schemas are looked up.""");
 
     private static final ValueType<List<String>> REPLICAS = items(
-            "*, or PARTITION:NODE with commas between",
+            "*, or a comma-separated list of PARTITION:NODE",
             items -> items.equals(List.of("*")) || items.stream().allMatch(item -> item.matches("\\d+:\\d+")));
     public static final Setting<List<String>> LEADER_THROTTLED_REPLICAS =
             TOPIC.add("leader.replication.throttled.replicas", REPLICAS, "", """
-            Replicas for which their node's leader.replication.throttled.rate holds while they lead.""");
+            Replicas that are throttled by their node's leader.replication.throttled.rate while they are the leader.""");
     public static final Setting<List<String>> FOLLOWER_THROTTLED_REPLICAS =
             TOPIC.add("follower.replication.throttled.replicas", REPLICAS, "", """
-            Replicas for which their node's follower.replication.throttled.rate holds while they are outside the ISR.""");
+            Replicas that are throttled by their node's follower.replication.throttled.rate while they are outside
+            the ISR.""");
 
     public static final Setting<Boolean> REMOTE_STORAGE_ENABLE = TOPIC.add("remote.storage.enable", bool(), false, """
-            Whether the topic's records are uploaded to storage.url, as a backup and so that they may leave the disks.""");
+            Whether the topic's records are uploaded to storage.url, both as a backup and so that they can be removed
+            from local disks.""");
     private static final Setting<Long> LOCAL_RETENTION_MS =
             TOPIC.add("local.retention.ms", longInteger(AS_WHOLE), AS_WHOLE, """
-            Age of the newest record at which an uploaded segment leaves the disks; -1 for never, -2 for retention.ms.""");
+            Time for which an uploaded segment stays on local disks, measured from its newest record. -1 means
+            forever, and -2 means the value of retention.ms.""");
     private static final Setting<Long> LOCAL_RETENTION_BYTES =
             TOPIC.add("local.retention.bytes", longInteger(AS_WHOLE), AS_WHOLE, """
-            Size above which a partition's oldest uploaded segments leave the disks; -1 for no limit, -2 for retention.bytes.""");
+            Local size of a partition above which its oldest uploaded segments are removed from local disks. -1 means
+            no limit, and -2 means the value of retention.bytes.""");
     private static final Setting<Boolean> REMOTE_COPY_DISABLE =
             TOPIC.add("remote.log.copy.disable", bool(), false, """
-            Whether uploads are paused. What is uploaded can still be read, and newer records stay on the disks.""");
+            Whether uploads are paused. Uploaded records can still be read, and newer records stay on local disks.""");
     public static final Setting<Boolean> REMOTE_DELETE_ON_DISABLE =
             TOPIC.add("remote.log.delete.on.disable", bool(), false, """
-            Whether remote.storage.enable may be switched off, which gives up the records that have left the disks.""");
+            Whether remote.storage.enable can be set to false. Doing so deletes the records that exist only in remote
+            storage.""");
 
     private static final Setting<Boolean> KEY_FILTER_ENABLE = TOPIC.add("key.filter.enable", bool(), false, """
-            Whether segments get filters of their keys and headers, so that a search reads only the parts that may match.
-            They take about 2.5 bytes for each key and header, and are built from feature level 8 on.""");
+            Whether segments get filters of their keys and headers, so that a search reads only the parts that can
+            match. The filters take about 2.5 bytes per key and header. Requires feature level 8.""");
 
     static {
-        String flush = NO_EFFECT + "log.flush of the node says when records are on disk.";
+        String flush = NO_EFFECT + "the node's log.flush determines when records are synced to disk.";
         TOPIC.add("flush.messages", longInteger(1), Long.MAX_VALUE, flush);
         TOPIC.add("flush.ms", longInteger(0), Long.MAX_VALUE, flush);
         TOPIC.add("unclean.leader.election.enable", bool(), false, NO_EFFECT + """
-                a leader is elected by a majority and has every acknowledged record.""");
-        TOPIC.add("segment.jitter.ms", longInteger(0), 0, NO_EFFECT + "segments are rolled by age as segment.ms says.");
+                a leader is always elected by a majority and has every acknowledged record.""");
+        TOPIC.add(
+                "segment.jitter.ms",
+                longInteger(0),
+                0,
+                NO_EFFECT + "segments are rolled according to segment.ms, without jitter.");
         TOPIC.add("segment.index.bytes", integer(4), 10 << 20, NO_EFFECT + "all partitions share one index.");
-        TOPIC.add("file.delete.delay.ms", longInteger(0), 60_000, NO_EFFECT + "files go as soon as nobody reads them.");
-        TOPIC.add("preallocate", bool(), false, NO_EFFECT + "how segment files grow is not a topic's choice.");
+        TOPIC.add(
+                "file.delete.delay.ms",
+                longInteger(0),
+                60_000,
+                NO_EFFECT + "files are deleted as soon as no reader uses them.");
+        TOPIC.add("preallocate", bool(), false, NO_EFFECT + "the node decides how segment files are allocated.");
         TOPIC.add("errors.deadletterqueue.group.enable", bool(), false, """
-                Whether share groups may write the records here that they have given up (KIP-1191).""");
+                Whether share groups can use this topic as their dead-letter topic (KIP-1191).""");
 
-        String lag =
-                NO_EFFECT + "closed segments are uploaded at once, and other records by storage.backup.interval.ms.";
+        String lag = NO_EFFECT
+                + "closed segments are uploaded immediately, and other records every storage.backup.interval.ms.";
         TOPIC.add("remote.copy.lag.ms", longInteger(-1), 0, lag);
         TOPIC.add("remote.copy.lag.bytes", longInteger(-1), -1, lag);
     }
@@ -244,8 +262,8 @@ public final class TopicConfigs {
                 "confluent." + side + ".schema.validation",
                 bool(),
                 false,
-                "Whether a record is refused unless its " + side
-                        + " is null or has the id of a schema of its subject.");
+                "Whether a record is rejected unless its " + side
+                        + " is null or has the ID of a schema in its subject.");
     }
 
     private static Setting<String> subjectStrategy(String side) {
@@ -256,21 +274,21 @@ public final class TopicConfigs {
                         "TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy, with or without the package",
                         name -> name.replace(serializers, "").matches("(Topic|Record|TopicRecord)NameStrategy")),
                 serializers + "TopicNameStrategy",
-                "Subject of a record's " + side + ": TOPIC-" + side
+                "How the subject of a record's " + side + " is named: TOPIC-" + side
                         + ", the name of the record's type, or TOPIC-NAME.");
     }
 
     private static Setting<Integer> level(String codec, ValueType<Integer> type, int defaultValue) {
         String name = "compression." + codec + ".level";
-        return both(name, name, type, defaultValue, "Level at which the leader compresses with " + codec + ".");
+        return both(name, name, type, defaultValue, "Compression level that the leader uses for " + codec + ".");
     }
 
     private static <T> ValueType<T> never(ValueType<T> age) {
-        return age.orMinusOne(" for never,");
+        return age.orMinusOne(" for no limit,");
     }
 
     private static ValueType<List<String>> policies(Predicate<List<String>> validator) {
-        return items("delete, compact, both with a comma between, or nothing", validator);
+        return items("delete, compact, both separated by a comma, or an empty value", validator);
     }
 
     /** Returns all settings of topics by name, in the order of the documentation. */

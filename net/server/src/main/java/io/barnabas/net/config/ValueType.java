@@ -12,7 +12,7 @@ import org.apache.kafka.common.config.ConfigDef.Type;
  * The values that a setting accepts.
  *
  * @param kafkaType the type by Kafka's name
- * @param allowed the accepted values in words, to end the sentence "allowed is"
+ * @param allowed the accepted values in words, to follow the word "expected"
  * @param parser converts text without blanks around it; throws {@link IllegalArgumentException} when it has the wrong form
  * @param validator checks values of the right form
  */
@@ -69,7 +69,7 @@ public record ValueType<T>(Type kafkaType, String allowed, Function<String, T> p
     }
 
     static ValueType<String> text() {
-        return text("a text that is not empty", value -> !value.isEmpty());
+        return text("a non-empty string", value -> !value.isEmpty());
     }
 
     static ValueType<String> text(String allowed, Predicate<String> validator) {
@@ -77,20 +77,21 @@ public record ValueType<T>(Type kafkaType, String allowed, Function<String, T> p
     }
 
     static ValueType<String> password() {
-        return new ValueType<>(Type.PASSWORD, "any text", text -> text, value -> true);
+        return new ValueType<>(Type.PASSWORD, "any string", text -> text, value -> true);
     }
 
     static ValueType<String> oneOf(String... values) {
-        return text(String.join(" or ", values), List.of(values)::contains);
+        return text(alternatives(values), List.of(values)::contains);
     }
 
     /** One of these words, in capital or small letters. */
     static ValueType<String> word(String... values) {
         return new ValueType<>(
-                Type.STRING,
-                String.join(" or ", values),
-                text -> text.toLowerCase(Locale.ROOT),
-                List.of(values)::contains);
+                Type.STRING, alternatives(values), text -> text.toLowerCase(Locale.ROOT), List.of(values)::contains);
+    }
+
+    private static String alternatives(String... values) {
+        return String.join(", ", values).replaceFirst(", (?=[^,]*$)", " or ");
     }
 
     static ValueType<HostPort> hostPort() {
@@ -105,7 +106,7 @@ public record ValueType<T>(Type kafkaType, String allowed, Function<String, T> p
     static <T> ValueType<List<T>> list(String item, Function<String, Optional<T>> parser) {
         return new ValueType<>(
                 Type.LIST,
-                item + ", or several with commas between",
+                item + ", or a comma-separated list of them",
                 text -> split(text)
                         .map(part -> parser.apply(part).orElseThrow(IllegalArgumentException::new))
                         .toList(),

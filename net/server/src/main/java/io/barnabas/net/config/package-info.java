@@ -1,6 +1,6 @@
 /**
- * The settings of nodes, topics and groups, a {@link io.barnabas.net.config.Setting} each. {@code docs/settings.md},
- * {@code docs/queues.md} and {@code conf/node.properties} are written from them.
+ * The settings of nodes, topics and groups, a {@link io.barnabas.net.config.Setting} each. The settings pages in
+ * {@code docs/reference} and {@code conf/node.properties} are generated from them.
  */
 @NullMarked
 package io.barnabas.net.config;

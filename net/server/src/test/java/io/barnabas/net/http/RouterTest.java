@@ -322,7 +322,7 @@ class RouterTest {
                             "kafka_topic_partition_under_replicated_partition",
                             "kafka_topic_partition_current_offset",
                             "kafka_consumergroup_lag");
-            assertThat(names(Files.readString(Path.of("../../docs/metrics.md"))))
+            assertThat(names(Files.readString(Path.of("../../docs/reference/metrics.md"))))
                     .containsAll(names);
         }
     }

@@ -58,7 +58,7 @@ class LinkMetricsTest {
         assertThat(metrics)
                 .containsEntry("barnabas_link_lag_seconds", 0.4)
                 .containsEntry("barnabas_link_lag_records", 120.0);
-        assertThat(namesIn("docs/metrics.md")).isEqualTo(metrics.keySet());
+        assertThat(namesIn("docs/reference/metrics.md")).isEqualTo(metrics.keySet());
         assertThat(namesIn("conf/monitoring/alerts.yml")).isNotEmpty().isSubsetOf(metrics.keySet());
         assertThat(namesIn("conf/monitoring/dashboard.json")).isNotEmpty().isSubsetOf(metrics.keySet());
     }

@@ -301,12 +301,12 @@ class NodeConfigTest {
             log.segment.bytes | 1000 | a whole number of 1048576 or more
             log.segment.bytes | 3000000000 | at most 2147483647
             log.roll.ms | 0 | a whole number of 1 or more
-            log.retention.ms | 0 | -1 for never, or a whole number of 1 or more
-            log.retention.hours | soon | -1 for never
-            log.cleanup.policy | delete,shred | delete, compact, both with a comma between, or nothing
+            log.retention.ms | 0 | -1 for no limit, or a whole number of 1 or more
+            log.retention.hours | soon | -1 for no limit
+            log.cleanup.policy | delete,shred | delete, compact, both separated by a comma, or an empty value
             log.cleaner.min.cleanable.ratio | 2 | a number from 0 to 1
             log.message.timestamp.type | createtime | CreateTime or LogAppendTime
-            compression.type | brotli | gzip or snappy
+            compression.type | brotli | gzip, snappy, lz4 or zstd
             compression.gzip.level | 0 | -1 or a whole number from 1 to 9
             log.cleaner.max.compaction.lag.ms | 0 | a whole number of 1 or more
             log.flush | never | sync or async

@@ -1,0 +1,2 @@
+/** Generates the reference pages of the manual from the code. */
+package io.barnabas.chaos.manual.reference;
