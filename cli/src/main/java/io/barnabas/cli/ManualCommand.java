@@ -15,8 +15,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "manual",
         description = {
-            "Write the manual as a site of plain files, which any browser shows and any web server can serve.",
-            "Each node serves the same at /manual/ of its console."
+            "Write the manual as a static website.",
+            "Each node also serves the manual at /manual/ on the console's port."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas manual site"})
@@ -25,7 +25,7 @@ final class ManualCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "DIR", description = "Where to; made when it is missing.")
+    @Parameters(paramLabel = "DIR", description = "The target directory, which is created if it does not exist.")
     private Path directory;
 
     @Override
