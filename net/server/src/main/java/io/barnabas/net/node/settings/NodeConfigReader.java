@@ -5,6 +5,7 @@ import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.index.IndexConfig;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.transaction.TransactionSettings;
+import io.barnabas.net.config.DynamicKeys;
 import io.barnabas.net.config.GroupConfigs;
 import io.barnabas.net.config.HostPort;
 import io.barnabas.net.config.ListenerAddress;
@@ -130,6 +131,11 @@ final class NodeConfigReader {
             if (UnknownKey.mayProtect(name)) {
                 problems.add("unknown key " + name + "; did you mean " + nearest
                         + "? Correct it, or remove it if it is not meant to restrict access");
+            } else if (DynamicKeys.all().containsKey(name)) {
+                leftOut.add(name + " is ignored, because it cannot be set in a file; set it with "
+                        + (DynamicKeys.isOfOneNode(name)
+                                ? "'barnabas config set node:ID " + name + "=VALUE'"
+                                : "'barnabas config set nodes " + name + "=VALUE'"));
             } else {
                 leftOut.add("unknown key " + name + " is ignored; the closest known key is " + nearest);
             }

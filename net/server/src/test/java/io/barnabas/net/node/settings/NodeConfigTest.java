@@ -373,6 +373,16 @@ class NodeConfigTest {
                 "zookeeper.connect"
             })
     void anUnknownKeyIsLeftOutAndNamedInTheLog(String key) throws Exception {
+        assertThat(warningAboutIgnored(key)).contains("unknown key " + key + " is ignored; the closest known key is ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"storage.url", "storage.backup.interval.ms", "leader.replication.throttled.rate"})
+    void aKeyThatIsOnlyDynamicIsLeftOutWithTheCommandThatSetsIt(String key) throws Exception {
+        assertThat(warningAboutIgnored(key)).contains("'barnabas config set nodes " + key + "=VALUE'");
+    }
+
+    private String warningAboutIgnored(String key) throws Exception {
         Logger logger = (Logger) LoggerFactory.getLogger(NodeConfig.class);
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
@@ -382,11 +392,8 @@ class NodeConfigTest {
         } finally {
             logger.detachAppender(log);
         }
-        assertThat(log.list)
-                .singleElement()
-                .extracting(ILoggingEvent::getFormattedMessage)
-                .asString()
-                .contains("unknown key " + key + " is ignored; the closest known key is ");
+        assertThat(log.list).hasSize(1);
+        return log.list.getFirst().getFormattedMessage();
     }
 
     @ParameterizedTest
