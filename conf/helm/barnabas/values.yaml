@@ -1,79 +1,84 @@
 # The manual is docs/operate/kubernetes.md.
 
-# Number of nodes. Pod NAME-N is node N. An upgrade that lowers it first moves all replicas off the nodes that go away.
+# Number of nodes. Pod NAME-N is node N. An upgrade that lowers the number first moves all replicas off the nodes that
+# are removed.
 replicas: 3
-# How long such an upgrade may wait for the moves. Helm's own --timeout has to be as long.
+# How long such an upgrade can wait for the moves. Helm's own --timeout must be at least as long.
 decommissionTimeoutSeconds: 3600
-# Number of nodes, from node 0 on, that vote in the metadata quorum of a new cluster. Empty: as at the installation,
-# which takes 3, or 1 for fewer than three replicas. Set it if your tool renders the chart without asking the cluster.
+# Number of voters in the metadata quorum of a new cluster, starting with node 0. If empty, the number from the
+# installation is kept: 3, or 1 with fewer than three replicas. Set it if your tool renders the chart without access to
+# the cluster.
 voters: null
-# Empty: made of the namespace and the name. A volume of another cluster is refused.
+# If empty, the cluster ID is derived from the namespace and the name. A volume of another cluster is rejected.
 clusterId: ""
 # The DNS domain of Kubernetes.
 clusterDomain: cluster.local
-# The name of all objects. Empty: RELEASE-barnabas.
+# The name of all objects. If empty, it is RELEASE-barnabas.
 fullnameOverride: ""
 
 image:
   repository: barnabas
-  # Empty: the chart's appVersion.
+  # If empty, the chart's appVersion is used.
   tag: ""
   pullPolicy: IfNotPresent
   # Names of Secrets.
   pullSecrets: []
 
 security:
-  # TLS, logins and ACLs. Without them everybody who reaches a node may do everything.
+  # Enables TLS, authentication and ACLs. Without them, anyone who can reach a node has all permissions.
   enabled: true
-  # A Secret with tls.crt and tls.key of a certificate authority that serves this cluster alone. Empty: one is made.
+  # A Secret with tls.crt and tls.key of a certificate authority that is used only for this cluster. If empty, one is
+  # generated.
   existingAuthority: ""
-  # A Secret with the passwords of two users in the keys admin and metrics. Empty: they are made.
+  # A Secret with the passwords of two users under the keys admin and metrics. If empty, the passwords are generated.
   existingPasswords: ""
-  # More names for the certificates of all nodes, such as that of an Ingress for the console.
+  # Additional names for the certificates of all nodes, such as the name of an Ingress for the console.
   extraHosts: []
 
 # Settings of all nodes, as in conf/node.properties.
 settings: {}
 #   log.retention.hours: 72
-# A Secret whose key node.properties has more settings, such as delegation.token.secret.key.
+# A Secret with additional settings under the key node.properties, such as delegation.token.secret.key.
 existingSettings: ""
 
 persistence:
   size: 20Gi
-  # Empty: the default class.
+  # If empty, the default storage class is used.
   storageClass: ""
 
-# No limit of processor time: throttling delays heartbeats and elections. Kubernetes requests the memory of the limit.
+# There is no CPU limit, because throttling delays heartbeats and elections. The memory request defaults to the limit.
 resources:
   requests:
     cpu: 500m
   limits:
     memory: 3Gi
-# Such as 2g or 768m. Empty: a third of the memory (of the limit, else of the request), at most 8 GB. The rest is for
-# buffers outside the heap and for the page cache.
+# The heap size, such as 2g or 768m. If empty, it is a third of the memory limit (or of the request if there is no
+# limit), but at most 8 GB. The rest is for off-heap buffers and the page cache.
 heap: ""
 javaOptions: ""
 
-# Clients outside Kubernetes. Each node gets a Service; {node} in host and annotations stands for the node's number.
+# Access for clients outside Kubernetes. Each node gets a Service. In host and annotations, {node} is replaced by the
+# node's number.
 external:
   # None, NodePort or LoadBalancer.
   type: None
-  # Where clients reach a node, such as kafka-{node}.example.com. Empty, for NodePort: the address of the pod's host.
+  # The host at which clients reach a node, such as kafka-{node}.example.com. If empty with NodePort, the address of the
+  # pod's host is used.
   host: ""
-  # In place of host: a name or address for each node, from node 0 on.
+  # An alternative to host: a name or address for each node, starting with node 0.
   hosts: []
-  # For NodePort: the port of node 0. Each further node has the next one.
+  # For NodePort: the port of node 0. The other nodes use the following ports.
   firstNodePort: 30092
   # For LoadBalancer.
   port: 9094
   loadBalancerClass: ""
   loadBalancerSourceRanges: []
-  # Local keeps the clients' addresses for ACLs and quotas; a NodePort then answers on the pod's host only.
+  # Local preserves the clients' addresses for ACLs and quotas. A NodePort then works only on the pod's host.
   externalTrafficPolicy: Cluster
   annotations: {}
 
 monitoring:
-  # For the Prometheus Operator. The labels are those by which your Prometheus selects.
+  # For the Prometheus Operator. Set the labels that your Prometheus selects by.
   serviceMonitor:
     enabled: false
     interval: 30s
@@ -87,29 +92,30 @@ monitoring:
     labels:
       grafana_dashboard: "1"
 
-# required: no two nodes share a host, so there must be as many hosts as replicas. preferred: they may.
+# With "required", no two nodes share a host, so there must be at least as many hosts as replicas. With "preferred",
+# nodes can share a host.
 spreadOverHosts: required
-# In place of the rule of spreadOverHosts, if it has a podAntiAffinity.
+# A podAntiAffinity here replaces the rule of spreadOverHosts.
 affinity: {}
-# Empty: over zones as far as possible.
+# If empty, nodes are spread across zones as far as possible.
 topologySpreadConstraints: []
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
 
-# Time between a node's readiness and the restart of the next. Name servers and Java clients each remember its old
-# address for up to 30 s.
+# Time between a node becoming ready and the restart of the next node. DNS servers and Java clients each cache the
+# node's old address for up to 30 s.
 minReadySeconds: 60
 terminationGracePeriodSeconds: 120
 
 serviceAccount:
   create: true
-  # Empty: the name of all objects, or without create the namespace's default account.
+  # If empty, the name of all objects is used, or the namespace's default account if create is false.
   name: ""
-  # Such as the role that may use a bucket.
+  # For example, the role that grants access to a bucket.
   annotations: {}
 
-# As in a container, such as for the credentials of a bucket.
+# The same as in a container spec, for example for the credentials of a bucket.
 env: []
 envFrom: []
 extraVolumes: []
@@ -117,7 +123,8 @@ extraVolumeMounts: []
 podLabels: {}
 podAnnotations: {}
 
-# On OpenShift set runAsUser, runAsGroup and fsGroup to null: it assigns ids of the namespace's range, and refuses others.
+# On OpenShift, set runAsUser, runAsGroup and fsGroup to null. OpenShift assigns IDs from the namespace's range and
+# rejects others.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 1000
