@@ -142,8 +142,8 @@ class ArchitectureTest {
 
     @ArchTest
     static void thePictureShowsTheLayersOfTheTable(JavaClasses unused) throws IOException {
-        List<String> picture = Files.readAllLines(Path.of("../docs/ARCHITECTURE.md")).stream()
-                .filter(line -> line.startsWith("    |"))
+        List<String> picture = Files.readAllLines(Path.of("../docs/contribute/architecture.md")).stream()
+                .filter(line -> line.matches("\\| [a-z]+ +\\|.*"))
                 .map(line -> line.split("\\|", -1))
                 .map(cells -> (cells[1] + cells[2]).strip().replaceAll(" +", " "))
                 .toList();

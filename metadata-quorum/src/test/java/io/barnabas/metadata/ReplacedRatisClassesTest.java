@@ -41,7 +41,7 @@ class ReplacedRatisClassesTest {
             metadata-quorum/src/main/java/org/apache/ratis with the new original and its callers: delete it if Ratis has
             fixed the fault, and otherwise carry over what has changed. Check that Ratis still signals every change to its
             StateMachineUpdater. Then update the version and the checksums in this test.
-            See docs/decisions/2026-11-22-a-class-of-ratis-is-replaced.md""".formatted(VERSION);
+            See docs/contribute/decisions/replaced-ratis-classes.md""".formatted(VERSION);
 
     @ParameterizedTest
     @ValueSource(strings = {"ratis-common", "ratis-server"})
