@@ -139,7 +139,7 @@ async function unreadOffsets({ page, visit, see, button, cancel, dialog }) {
   await visit('groups/monitor')
   await see('the coordinator is loading')
   await button('Delete the group').click()
-  await see('loses all its positions', dialog)
+  await see('loses all its offsets', dialog)
   await cancel()
   await page.unroute(/OFFSET_FETCH/)
   await barnabas(['group', 'delete', 'monitor'])

@@ -52,7 +52,7 @@ async function failOver({ dialog, see, button, command, cancel, confirm, audit }
   await button('Fail over …').click()
   await cancel()
   await button('Fail over …').click()
-  await see('The link stops for good', dialog)
+  await see('The link stops permanently', dialog)
   assert.equal(await command(), 'barnabas link failover paris')
   await audit('question')
   await confirm('paris')

@@ -7,7 +7,7 @@ const { CONSOLE } = process.env
 
 /** Each page, with a text that it shows when it is complete. */
 const PAGES = {
-  '': 'billing', topics: 'orders', schemas: 'payments-value', 'schemas/payments-value': 'Everybody', groups: 'billing',
+  '': 'billing', topics: 'orders', schemas: 'payments-value', 'schemas/payments-value': 'Every client has full access', groups: 'billing',
   'groups/packing': 'a consumer rejected it', transactions: 'orders-writer', nodes: 'free of', balancing: 'Planned at', users: 'There are no quotas',
   tour: 'Install'
 }
@@ -32,7 +32,7 @@ async function keyboard({ page, dialog, visit, see }) {
   await see('billing')
   await tabTo('billing')
   await page.keyboard.press('Enter')
-  await see('Change positions')
+  await see('Change offsets')
   await tabTo('Delete the group')
   await page.keyboard.press('Enter')
   await dialog.waitFor()

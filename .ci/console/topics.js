@@ -88,7 +88,7 @@ async function sending({ page, visit, see, button, command, confirm, cancel, dia
   for (const [i, text] of [AWKWARD, 'second'].entries()) {
     await button('Add a header').click()
     await field(`Header ${i + 1}`).fill('__proto__')
-    await field(`Text of header ${i + 1}`).fill(text)
+    await field(`Value of header ${i + 1}`).fill(text)
   }
   await sendTwice()
   await audit('send')

@@ -100,7 +100,7 @@ async function addresses(browser) {
   await page.keyboard.press('Control+V')
   assert.equal(await page.getByLabel('Topic', { exact: true }).inputValue(), await stepOf(page, 2).locator('pre').textContent())
   await page.keyboard.press('Enter')
-  await page.getByRole('alert').getByText('Up to 249').waitFor()
+  await page.getByRole('alert').getByText('1 to 249 characters').waitFor()
   await page.context().close()
 }
 

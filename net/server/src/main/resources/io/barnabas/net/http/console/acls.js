@@ -62,7 +62,7 @@ const wordsOf = (verb, rule) => ['acl', verb, ...operands(userWord(userOf(rule))
 
 const commandsOf = (added, removed) => [added && wordsOf('add', added), removed && wordsOf('remove', removed)].filter(Boolean)
 
-const LOCKOUT = html`<p><b>You lock yourself out:</b> afterwards you cannot change users or ACLs. Another administrator would have to undo it.</p>`
+const LOCKOUT = html`<p><b>You will lock yourself out:</b> afterwards you cannot change users or ACLs. Another administrator would have to undo it.</p>`
 
 /** Adds a rule, removes one, or both. Asks first if a right can be lost; the node judges whether the user would lose the right to undo it. */
 async function change(added, removed) {
@@ -84,9 +84,9 @@ async function change(added, removed) {
   return confirmAction({
     title: `${verb} this ACL?`,
     loses: html`${locksOut && LOCKOUT}
-      ${removed && html`<p>This no longer holds: <b class="name">${sentence(removed)}</b></p>`}
-      ${added && html`<p>This holds from now on: <b class="name">${sentence(added)}</b></p>`}
-      <p>It takes effect at once, also for connected clients.</p>`,
+      ${removed && html`<p>This ACL will be removed: <b class="name">${sentence(removed)}</b></p>`}
+      ${added && html`<p>This ACL will be added: <b class="name">${sentence(added)}</b></p>`}
+      <p>The change takes effect immediately, including for connected clients.</p>`,
     details: !hasCommand && html`<${NoCommand} />`,
     words: hasCommand && commandsOf(added, removed),
     label: `${verb} the ACL`,
@@ -104,7 +104,7 @@ function RuleForm({ old, close }) {
   const rule = ruleOf(draft)
   const isUnchanged = old && isSame(rule, old)
   return html`<${Form} label="Save the ACL" close=${close} words=${draft.user && rule.resourceName && !isUnchanged && commandsOf(rule, old)}
-    help="The user * is all users. A name that ends with * is a prefix." submit=${() => isUnchanged || change(rule, old)}>
+    help="The user * matches all users. A resource name that ends with * is a prefix." submit=${() => isUnchanged || change(rule, old)}>
     <${Field} label="User" required ...${field('user')} />
     <${Field} of="select" label="Permission" ...${field('permissionType')}><option value=${ALLOW}>may</option><option value=${DENY}>may not</option></>
     <${Field} of="select" label="Operation" ...${field('operation')}>${choices(OPERATIONS)}</>
@@ -117,12 +117,12 @@ export function Acls({ state, refresh }) {
   const [form, setForm] = useState()
   const close = () => { setForm(undefined); refresh() }
   const remove = rule => () => change(undefined, rule).catch(error => confirmAction({ title: 'Delete this ACL?', refusal: error.message })).then(refresh)
-  return html`<section class="card" aria-label="ACLs"><h2>Who may do what</h2><${Answer} state=${state} what="the rules">${({ rules, isOpen }) => html`
-    <${Paged} what="ACLs" empty="There are no rules." rows=${rules} text=${sentence} id=${JSON.stringify} columns=${[
+  return html`<section class="card" aria-label="ACLs"><h2>ACLs</h2><${Answer} state=${state} what="the ACLs">${({ rules, isOpen }) => html`
+    <${Paged} what="ACLs" empty="There are no ACLs." rows=${rules} text=${sentence} id=${JSON.stringify} columns=${[
       { name: 'User', show: rule => html`<span class="name long">${userOf(rule)}</span>` },
       { name: 'Permission', show: rule => rule.permissionType === ALLOW ? 'may' : html`<span class="bad-text">may not</span>` },
       { name: 'Operation', show: rule => OPERATIONS[rule.operation] },
-      { name: 'On', show: rule => html`<span class="name long">${targetOf(rule)}</span>` },
+      { name: 'Resource', show: rule => html`<span class="name long">${targetOf(rule)}</span>` },
       { name: 'From', show: rule => rule.host === '*' ? 'anywhere' : rule.host },
       { name: '', right: true, show: rule => html`<div class="actions">
         ${isNameable(rule) && html`<button aria-label=${`Change: ${sentence(rule)}`} onClick=${() => setForm({ old: rule })}>Change</button>`}

@@ -2,7 +2,7 @@
 
 async function ask(path, options) {
   const response = await fetch(path, options).catch(error => {
-    throw error.name === 'AbortError' ? error : new Error('The node that serves this page gives no answer.')
+    throw error.name === 'AbortError' ? error : new Error('The node that serves this page is not responding.')
   })
   if (!response.ok) throw Object.assign(new Error(await reasonOf(response) || response.statusText), { status: response.status })
   return response
@@ -22,17 +22,17 @@ export const typedValue = query => get(`api/v1/values?${new URLSearchParams(quer
 /** Kafka's answers often have only a number. */
 const REFUSALS = {
   3: 'There is no such topic or partition.',
-  5: 'The partition has no leader now.',
-  15: 'There is no coordinator now.',
-  16: 'Another node coordinates it now.',
-  25: 'The group has members; stop them first.',
+  5: 'The partition currently has no leader.',
+  15: 'The coordinator is not available.',
+  16: 'The coordinator has moved to another node.',
+  25: 'The group has active members. Stop them first.',
   29: 'Your ACLs do not allow this on the topic.',
   30: 'Your ACLs do not allow this on the group.',
   31: 'Your ACLs do not allow this on the cluster.',
   53: 'Your ACLs do not allow this on the transaction.',
-  68: 'The group has members; stop them first.',
+  68: 'The group has active members. Stop them first.',
   69: 'There is no such group.',
-  86: 'Active members of the group read this topic; stop them first.'
+  86: 'Active members of the group read this topic. Stop them first.'
 }
 
 const FORBIDDEN = [29, 30, 31, 53]
@@ -41,7 +41,7 @@ const FORBIDDEN = [29, 30, 31, 53]
 export function requireDone(answer) {
   JSON.stringify(answer, (name, value) => {
     if (!value || !value.errorCode) return value
-    const error = new Error(value.errorMessage || REFUSALS[value.errorCode] || `Refused with error ${value.errorCode}.`)
+    const error = new Error(value.errorMessage || REFUSALS[value.errorCode] || `The request failed with error code ${value.errorCode}.`)
     throw FORBIDDEN.includes(value.errorCode) ? Object.assign(error, { status: 403 }) : error
   })
   return answer
@@ -59,7 +59,7 @@ export const kafka = (api, body = {}, { node, version } = {}) => {
 const TIMEOUT_MS = 8000
 
 /** A node that hangs would else hold up the page. */
-const late = node => new Promise((resolve, reject) => setTimeout(() => reject(new Error(`Node ${node} gives no answer.`)), TIMEOUT_MS))
+const late = node => new Promise((resolve, reject) => setTimeout(() => reject(new Error(`Node ${node} is not responding.`)), TIMEOUT_MS))
 
 export async function cluster() {
   const [nodes, topics] = await Promise.all([
@@ -116,9 +116,9 @@ const groupsOf = node => kafka('LIST_GROUPS', {}, { node })
 /** One group, from the node that coordinates it now. */
 export async function group(known, name) {
   const { coordinators: [found] } = await kafka('FIND_COORDINATOR', { keyType: 0, coordinatorKeys: [name] })
-  if (found.errorCode) throw new Error(`Group ${name} has no coordinator now: ${found.errorMessage || `error ${found.errorCode}`}`)
+  if (found.errorCode) throw new Error(`Group ${name} currently has no coordinator: ${found.errorMessage || `error ${found.errorCode}`}`)
   const listed = await groupsOf(found.nodeId)
-    .catch(() => { throw new Error(`Node ${found.nodeId}, which coordinates the group, gives no answer. Another one takes over soon.`) })
+    .catch(() => { throw new Error(`Node ${found.nodeId}, which coordinates the group, is not responding. Another node will take over shortly.`) })
   const one = listed.find(each => each.groupId === name)
   if (!one) throw Object.assign(new Error(`There is no group ${name}.`), { status: 404 })
   return (await withLags(known, [one]))[0]

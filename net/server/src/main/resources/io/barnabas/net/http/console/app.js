@@ -42,7 +42,7 @@ function page({ path: [room, name, view], query }) {
     case 'links': return html`<${Links} />`
     case 'users': return html`<${Users} />`
     case 'tour': return html`<h1 class="unseen">Tour</h1><${TourPage} />`
-    default: return html`<h1>There is no page “${room}”</h1><p><a href="#/">To the overview</a></p>`
+    default: return html`<h1>There is no page “${room}”</h1><p><a href="#/">Go to the overview</a></p>`
   }
 }
 

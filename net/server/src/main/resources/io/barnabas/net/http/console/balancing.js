@@ -15,25 +15,25 @@ const MOST_SHOWN = 20
 const BROKER_RESOURCE = 4
 
 const MODES = {
-  off: 'The cluster moves partitions only when you ask for it.',
-  leaders: 'The cluster evens out the leaders by itself.',
-  heal: 'The cluster evens out the leaders, replaces lost replicas and voters, and relieves full disks by itself.',
-  all: 'The cluster heals, and evens out leaders, replicas, disk use and traffic by itself.'
+  off: 'The cluster moves partitions only on request.',
+  leaders: 'The cluster balances leaders automatically.',
+  heal: 'The cluster automatically balances leaders, replaces lost replicas and voters, and moves replicas off full disks.',
+  all: 'The cluster does everything that the mode heal does, and also balances replicas, disk use and traffic.'
 }
 
 const heals = mode => ['heal', 'all'].includes(mode)
 
 const REASONS = {
-  manual: 'moved by hand',
-  leaders: 'even leaders',
+  manual: 'manual move',
+  leaders: 'balance leaders',
   heal: 'node lost',
   decommission: 'decommission',
   replication_factor: 'replication factor',
   disk_full: 'disk too full',
   racks: 'spread over racks',
-  replicas: 'even replicas',
-  disk_use: 'even disk use',
-  traffic: 'even traffic'
+  replicas: 'balance replicas',
+  disk_use: 'balance disk use',
+  traffic: 'balance traffic'
 }
 
 /** The goals whose obstacles the overview shows. The others only leave the cluster uneven. */
@@ -72,8 +72,8 @@ export function Balancing() {
   const { answer: levels } = useAnswer(featureLevels, [], 10000)
   const isAvailable = !levels || levels.now >= FIRST_LEVEL
   return html`<h1>Balancing</h1>
-    ${!isAvailable && html`<div class="state warn" role="status"><div>The cluster is at feature level ${levels.now}, and has no balancer yet.${' '}
-      <span class="help">Plans can be carried out when the <a href="#/nodes">upgrade</a> is finished.</span></div></div>`}
+    ${!isAvailable && html`<div class="state warn" role="status"><div>The cluster is at feature level ${levels.now}, which has no balancer.${' '}
+      <span class="help">You can apply plans after the <a href="#/nodes">upgrade</a> is finished.</span></div></div>`}
     <${Answer} state=${state} what="the balancer">${status => html`
       <${Report} status=${status} isAvailable=${isAvailable} turn=${turn} refresh=${() => setTurn(before => before + 1)} />`}</>
     ${!state.answer && html`<${Command} words=${['balance']} />`}`
@@ -93,7 +93,7 @@ function Report({ status, isAvailable, turn, refresh }) {
     <${Obstacles} obstacles=${status.obstacles} />
     ${status.advice.map(text => html`<div class="state"><div class="long help">${text}.</div></div>`)}
     <${Loads} nodes=${(plan.answer || status).nodes} />
-    ${status.moving.count > 0 && html`<div class="card"><h2>Under way</h2><p>${summary(status.moving)}.</p><${Moves} moves=${status.moving} /></div>`}
+    ${status.moving.count > 0 && html`<div class="card"><h2>Moves in progress</h2><p>${summary(status.moving)}.</p><${Moves} moves=${status.moving} /></div>`}
     <div class="card"><h2>Plan</h2>
       <${Answer} state=${plan} what="the plan">${answer => html`<${Plan} plan=${answer} status=${status} />`}</>
       <${Orders} status=${status} isAvailable=${isAvailable} refresh=${refresh} /></div>
@@ -110,8 +110,8 @@ function Loads({ nodes }) {
     const [before, after] = [node.load, node.plannedLoad].map(load => show(load[field]))
     return before === after ? before : html`${before} → <b>${after}</b>`
   } })
-  return html`<div class="card"><h2>Load of the nodes</h2>
-    <p class="soft">Now → after the plan. Moves that have begun count as ended.</p>
+  return html`<div class="card"><h2>Node load</h2>
+    <p class="soft">An arrow shows the load before and after the plan. Moves in progress are counted as finished.</p>
     <${Table} rows=${nodes} id=${node => node.id} columns=${[
       { name: 'Node', show: node => html`<a href=${`#/nodes/${node.id}`}>node ${node.id}</a>` },
       { name: 'Rack', show: node => node.rack || '–' },
@@ -145,9 +145,9 @@ function Plan({ plan, status }) {
   const further = plan.obstacles.filter(one => !status.obstacles.some(shown => shown.goal === one.goal && shown.kind === one.kind))
   const isBalanced = plan.obstacles.length === 0 && plan.moving.count === 0
   return html`
-    ${planned.count === 0 ? html`<p>${isBalanced ? 'The cluster is balanced.' : 'Nothing more can move now.'}</p>`
+    ${planned.count === 0 ? html`<p>${isBalanced ? 'The cluster is balanced.' : 'No further moves are possible now.'}</p>`
       : html`<p>${summary(planned)}${planned.bytes > 0 && `, about ${seconds(planned.seconds)}`}.${' '}
-        ${isRequested(status) ? 'The cluster carries this plan out.' : status.mode === 'all' && 'The cluster also carries it out by itself.'}</p>
+        ${isRequested(status) ? 'The cluster is applying this plan.' : status.mode === 'all' && 'The cluster also applies this plan automatically.'}</p>
         <${Moves} moves=${planned} />`}
     ${further.map(one => html`<p class="soft long">If the plan is applied: ${one.text}.</p>`)}
     <p class="soft">Planned at ${time(plan.atMs).slice(0, 19)} UTC.</p>`
@@ -158,7 +158,7 @@ function Orders({ status, isAvailable, refresh }) {
   const repairs = heals(status.mode) ? 0 : status.planned.byReason.heal
   const send = action => action === 'stop' && repairs > 0 ? confirmAction({
     title: 'Stop the run?',
-    loses: `${count(repairs, 'partition keeps', 'partitions keep')} a replica on a lost node, since the mode ${status.mode} does not replace those.`,
+    loses: `${count(repairs, 'partition keeps', 'partitions keep')} a replica on a lost node, because the mode ${status.mode} does not replace lost replicas.`,
     words: ['balance', '--stop'],
     label: 'Stop the run',
     run: () => post(BALANCE, { action })
@@ -169,7 +169,7 @@ function Orders({ status, isAvailable, refresh }) {
     <div class="row">
       ${isAvailable && html`<button key=${action} class="main" onClick=${order(action)}>${label}</button>`}
       ${action === 'apply' ? html`<button onClick=${refresh}>Plan again</button>`
-        : html`<span class="soft">Moves that have begun go on to their end${status.mode !== 'off' && `, and so does the work of the mode ${status.mode}`}.</span>`}
+        : html`<span class="soft">Moves in progress will finish${status.mode !== 'off' && `, and the automatic moves of the mode ${status.mode} will continue`}.</span>`}
     </div>
     <${Command} words=${isAvailable ? ['balance', `--${action}`] : ['balance']} />`
 }
@@ -183,7 +183,7 @@ function Mode({ mode, refresh }) {
   }).then(requireDone)
   const ask = () => confirmAction({
     title: `Set the mode to ${chosen}?`,
-    loses: 'The cluster no longer replaces the replicas and voters of a lost node, nor relieves full disks. ' +
+    loses: 'The cluster will no longer replace the replicas and voters of a lost node, or move replicas off full disks. ' +
       'After a failure, partitions stay under-replicated until you act.',
     words,
     label: 'Stop healing',
@@ -204,8 +204,8 @@ function Mode({ mode, refresh }) {
 }
 
 const History = ({ moves }) => html`<div class="card"><h2>History</h2>
-  <${Table} empty="No move has ended yet." rows=${moves} id=${move => `${move.partition} ${move.endedMs}`} columns=${[
-    { name: 'Ended (UTC)', show: move => time(move.endedMs).slice(0, 19) },
+  <${Table} empty="No move has finished yet." rows=${moves} id=${move => `${move.partition} ${move.endedMs}`} columns=${[
+    { name: 'Finished (UTC)', show: move => time(move.endedMs).slice(0, 19) },
     { name: 'Result', show: move => move.cancelled ? html`<span class="warn-text">cancelled</span>` : 'done' },
     ...MOVE_COLUMNS
   ]} /><${Command} words=${['balance', '--history']} /></div>`

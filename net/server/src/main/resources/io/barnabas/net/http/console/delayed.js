@@ -7,7 +7,7 @@ export function Waiting({ topic }) {
   const { answer, error } = useAnswer(() => get(`api/v1/delayed?${new URLSearchParams({ topic })}`), [topic], 5000)
   if (error) return error.status === 503 && html`<p class="soft">The number of waiting records is not known: ${error.message}</p>`
   return Boolean(answer && answer.scheduleTopic) && html`<p class="soft">
-    ${count(answer.waiting, 'record waits', 'records wait')} for delayed delivery in${' '}
+    ${count(answer.waiting, 'record is waiting', 'records are waiting')} for delayed delivery in${' '}
     <a href=${`#/topics/${encodeURIComponent(answer.scheduleTopic)}`}>${answer.scheduleTopic}</a>.${' '}
-    ${answer.refused > 0 && html`<span class="warn-text">The topic refuses ${number(answer.refused)} of them.</span>`}</p>`
+    ${answer.refused > 0 && html`<span class="warn-text">The topic rejects ${number(answer.refused)} of them.</span>`}</p>`
 }

@@ -13,10 +13,10 @@ export function FindFields({ criteria, go }) {
   const timeField = (name, label) =>
     html`<${TimeField} label=${label} value=${criteria[name] ? Number(criteria[name]) : undefined} onSet=${ms => go({ [name]: ms })} />`
   return html`
-    <${Field} label="Whole key" type="search" placeholder="customer-4711" value=${criteria.key} onSet=${key => go({ key })} />
+    <${Field} label="Exact key" type="search" placeholder="customer-4711" value=${criteria.key} onSet=${key => go({ key })} />
     <${Field} of="select" label="Key format" value=${criteria.keyFormat ?? 'auto'} onSet=${keyFormat => go({ keyFormat })}>
       ${Object.entries(FORMATS).map(([format, name]) => html`<option value=${format}>${name}</option>`)}</>
-    <${Field} label="Has this header" type="search" placeholder="trace-id=7f3a" value=${criteria.header} onSet=${header => go({ header })} />
+    <${Field} label="Header" type="search" placeholder="trace-id=7f3a" value=${criteria.header} onSet=${header => go({ header })} />
     ${timeField('since', 'Since (UTC)')}${timeField('until', 'Until (UTC)')}
     ${(criteria.since || criteria.until) && html`<button onClick=${() => go({ since: undefined, until: undefined })}>Any time</button>`}`
 }
@@ -31,7 +31,7 @@ const named = partitions => partitions.length > 5 ? `${number(partitions.length)
 
 export const FindSummary = ({ shown, summary, go }) => summary && html`<p class="soft" role="status">
   ${number(shown)} found, ${bytes(summary.scannedBytes)} scanned${summary.skippedBytes > 0 ? `, about ${bytes(summary.skippedBytes)} skipped` : ''}
-  ${summary.continue && html` <button onClick=${() => go({ continue: summary.continue })}>Search on</button>`}</p>`
+  ${summary.continue && html` <button onClick=${() => go({ continue: summary.continue })}>Continue the search</button>`}</p>`
 
 export function FindCommand({ query: { topic, key, keyFormat, header, since, until, limit, continue: cursor } }) {
   const options = { '--key-format': keyFormat === 'auto' ? '' : keyFormat, '--header': header, '--limit': limit, '--continue': cursor }

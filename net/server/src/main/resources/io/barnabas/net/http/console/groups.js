@@ -11,13 +11,13 @@ export function Groups() {
   const state = useAnswer(() => cluster().then(groups), [], 5000)
   return html`<h1>Consumer groups</h1>
     <div class="card"><${Answer} state=${state} what="the groups' coordinators">${({ groups, silent }) => html`
-      <${Silent} nodes=${silent} lacks="groups" />
+      <${Silent} nodes=${silent} lacks="some groups" />
       <${Paged} what="groups" empty="There are no consumer groups." rows=${groups} text=${group => group.groupId} id=${group => group.groupId} columns=${[
         { name: 'Group', show: group => html`<a class="name long" href=${`#/groups/${encodeURIComponent(group.groupId)}`}>${group.groupId}</a>` },
         { name: 'State', show: group => group.groupState },
-        { name: 'Kind', show: group => group.groupType },
+        { name: 'Type', show: group => group.groupType },
         { name: 'Coordinator', show: group => `node ${group.coordinator}` },
-        { name: 'Records to read', right: true, show: group => html`<${Lag} of=${group} />` }
+        { name: 'Lag', right: true, show: group => html`<${Lag} of=${group} />` }
       ]} />`}</></div><${Command} words=${['group', 'list']} />`
 }
 
@@ -58,31 +58,31 @@ export function Group({ name }) {
   const { at, lag } = useLags(name, state.answer)
   return html`<h1 class="name">${name}</h1><${Answer} state=${state} what="the node that coordinates the group">${group => html`
     <div class="tiles">
-      <div class="tile"><b>${number(group.lag)}</b><span>records to read</span></div>
+      <div class="tile"><b>${number(group.lag)}</b><span>records of lag</span></div>
       <div class="tile"><b>${group.members.length}</b><span>members</span></div>
       <div class="tile"><b>${group.groupState}</b><span>state</span></div>
     </div>
-    ${group.uncounted > 0 && html`<p class="soft">${count(group.uncounted, 'partition is', 'partitions are')} not in the sum:
-      the group has committed no position there, or they have no leader now.</p>`}
-    <div class="card"><h2>Records to read, in the last hour</h2>
-      <${Chart} at=${at} height=${120} series=${[{ name: 'to read', values: lag, show: number }]} /></div>
+    ${group.uncounted > 0 && html`<p class="soft">${count(group.uncounted, 'partition is', 'partitions are')} not included in the lag:
+      a partition is counted only if it has a leader and a committed offset.</p>`}
+    <div class="card"><h2>Lag in the last hour</h2>
+      <${Chart} at=${at} height=${120} series=${[{ name: 'lag', values: lag, show: number }]} /></div>
     ${group.failure ? html`<${Failure} error=${group.failure} isAgain />` : isQueue(group) ? html`<${Queue} group=${group} />` : html`
-    <div class="card"><h2>Positions</h2><${Paged} what="partitions" empty="The group has committed nothing."
+    <div class="card"><h2>Offsets</h2><${Paged} what="partitions" empty="The group has no committed offsets."
       rows=${group.partitions} text=${placeOf} id=${placeOf} columns=${[
       { name: 'Topic', show: one => topicLink(one.topic) },
       { name: 'Partition', show: one => one.partition },
-      { name: 'Committed', right: true, show: one => one.committed === undefined ? html`<span class="soft">nothing</span>` : number(one.committed) },
-      { name: 'End', right: true, show: one => number(one.end) },
-      { name: 'To read', right: true, show: one => html`<span class=${one.lag > 1000 ? 'warn-text' : ''}>${number(one.lag)}</span>` },
+      { name: 'Committed', right: true, show: one => one.committed === undefined ? html`<span class="soft">none</span>` : number(one.committed) },
+      { name: 'End offset', right: true, show: one => number(one.end) },
+      { name: 'Lag', right: true, show: one => html`<span class=${one.lag > 1000 ? 'warn-text' : ''}>${number(one.lag)}</span>` },
       ...group.partitions.some(one => one.deleted > 0)
         ? [{ name: 'Deleted unread', right: true, show: one => html`<span class=${one.deleted > 0 ? 'warn-text' : ''}>${number(one.deleted)}</span>` }] : []
     ]} /></div>`}
     <${ChangePositions} group=${group} refresh=${() => setTurn(before => before + 1)} />
     <div class="card"><h2>Members</h2><${Table} empty="The group has no members." rows=${group.members} id=${member => member.memberId} columns=${[
       { name: 'Client', show: member => member.clientId },
-      { name: 'What strikes', show: member => member.report
-        ? member.report.reason ? html`<span class="warn-text">${member.report.reason}</span>` : 'nothing'
-        : html`<span class="soft">reports nothing yet</span>` },
+      { name: 'Reported problem', show: member => member.report
+        ? member.report.reason ? html`<span class="warn-text">${member.report.reason}</span>` : 'none'
+        : html`<span class="soft">no report yet</span>` },
       ...group.topology ? [
         { name: 'Active tasks', show: member => tasks(member.assignment.activeTasks) },
         { name: 'Standby tasks', show: member => tasks(member.assignment.standbyTasks) }
@@ -123,16 +123,16 @@ function Queue({ group }) {
   return html`<div class="card"><h2>Queue</h2><${Table} empty="No member has fetched records yet." rows=${group.partitions} id=${placeOf} columns=${[
       { name: 'Topic', show: one => topicLink(one.topic) },
       { name: 'Partition', show: one => one.partition },
-      { name: 'First not done', right: true, show: one => number(one.start) },
-      { name: 'Waits for', right: true, show: one => one.oldestMs ? since(one.oldestMs) : '–' },
-      { name: 'Given out', right: true, show: one => number(one.underWay.reduce((sum, records) => sum + records.last - records.first + 1, 0)) },
-      { name: 'To do', right: true, show: one => html`<span class=${one.lag > 1000 ? 'warn-text' : ''}>${number(one.lag)}</span>` }
+      { name: 'Start offset', right: true, show: one => number(one.start) },
+      { name: 'Age of oldest record', right: true, show: one => one.oldestMs ? since(one.oldestMs) : '–' },
+      { name: 'In flight', right: true, show: one => number(one.underWay.reduce((sum, records) => sum + records.last - records.first + 1, 0)) },
+      { name: 'Lag', right: true, show: one => html`<span class=${one.lag > 1000 ? 'warn-text' : ''}>${number(one.lag)}</span>` }
     ]} /></div>
-    <div class="card"><h2>Given out and not done</h2><${Table} empty="Nothing." rows=${underWay.slice(0, 50)} id=${one => `${placeOf(one)}-${one.first}`} columns=${[
+    <div class="card"><h2>Records in flight</h2><${Table} empty="No records are in flight." rows=${underWay.slice(0, 50)} id=${one => `${placeOf(one)}-${one.first}`} columns=${[
       { name: 'Partition', show: one => `${one.topic}-${one.partition}` },
-      { name: 'Records', show: one => one.first === one.last ? number(one.first) : `${number(one.first)} to ${number(one.last)}` },
+      { name: 'Offsets', show: one => one.first === one.last ? number(one.first) : `${number(one.first)} to ${number(one.last)}` },
       { name: 'Deliveries', right: true, show: one => html`<span class=${one.deliveries > 1 ? 'warn-text' : ''}>${one.deliveries}</span>` },
-      { name: 'With', show: one => one.member ? clients.get(one.member) || one.member : html`<span class="soft">waits for a member</span>` }
+      { name: 'Acquired by', show: one => one.member ? clients.get(one.member) || one.member : html`<span class="soft">waiting for redelivery</span>` }
     ]} /></div>
     <${DeadLetters} group=${group.groupId} />`
 }
@@ -145,25 +145,25 @@ function DeadLetters({ group }) {
   const state = useAnswer(() => get(`api/v1/dead-letters?${query}`), [group, text, turn], 5000)
   const redrive = () => confirmAction({
     title: `Redrive the dead letters of ${group}?`,
-    loses: `All dead letters${text && ` with the text “${text}”`} leave this list, and are written to their partitions as new records. ` +
-      'Every group that reads those topics gets them again. That cannot be undone.',
+    loses: `All dead letters${text && ` that contain “${text}”`} will be removed from this list and written to their original partitions as new records. ` +
+      'Every group that reads those topics will receive them again. This cannot be undone.',
     words: ['group', 'redrive', ...operands(group), ...text ? option('--filter', text) : []],
     label: 'Redrive them',
     run: () => post(`api/v1/dead-letters?${query}`, {})
-      .then(({ sent, gone }) => setDone(`${number(sent)} redriven${gone ? `, ${number(gone)} are gone from their topic` : ''}`))
+      .then(({ sent, gone }) => setDone(`${number(sent)} redriven${gone ? `, ${number(gone)} no longer in the original topic` : ''}`))
   }).then(() => setTurn(turn + 1))
   return html`<div class="card"><h2>Dead letters</h2>
     <${Answer} state=${state} what="the dead letters">${answer => answer.topic ? html`
-    <div class="row"><${Field} aria-label="Text in key or value" placeholder="with this text" value=${text} onType=${setText} />
+    <div class="row"><${Field} aria-label="Text in key or value" placeholder="Text in key or value" value=${text} onType=${setText} />
       <button class="main" aria-disabled=${String(!answer.letters.length)} onClick=${() => answer.letters.length && redrive()}>Redrive</button>
       ${done && html`<span class="good-text" role="status">${done}</span>`}</div>
-    <${Table} empty="None." rows=${answer.letters} id=${one => `${placeOf(one)}-${one.offset}`} columns=${[
-      { name: 'From', show: placeOf },
+    <${Table} empty="There are no dead letters." rows=${answer.letters} id=${one => `${placeOf(one)}-${one.offset}`} columns=${[
+      { name: 'Partition', show: placeOf },
       { name: 'Offset', right: true, show: one => number(one.offset) },
       { name: 'Deliveries', right: true, show: one => one.deliveries },
-      { name: 'Why', show: one => one.reason },
+      { name: 'Reason', show: one => one.reason },
       { name: 'Key', show: one => html`<span class="mono">${one.keyJson ?? one.key}</span>` },
       { name: 'Value', show: one => html`<span class="mono">${one.valueJson ?? one.value}</span>` }
-    ]} />` : html`<p class="soft">The group has no dead-letter topic: records that it gives up are dropped.</p>
+    ]} />` : html`<p class="soft">The group has no dead-letter topic, so records that are rejected or reach the delivery limit are skipped.</p>
       <${Command} words=${['config', 'set', `group:${group}`, `errors.deadletterqueue.topic.name=dlq.${group.replace(/[^\w.-]/g, '_').slice(0, 245)}`]} />`}</></div>`
 }

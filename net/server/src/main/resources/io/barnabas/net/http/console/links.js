@@ -37,7 +37,7 @@ export function Links() {
   // A status that could not be renewed is dropped, since its lag is too small by now.
   return html`<h1>Links</h1>
     <${Answer} state=${state.error ? { error: state.error } : state} what="the links">${({ links }) => links.length === 0
-      ? html`<div class="card"><p>This cluster has no links. A link makes it the <a href="manual/standby.html">standby of another cluster</a>.</p>
+      ? html`<div class="card"><p>This cluster has no links. A link makes it the <a href="manual/operate/standby.html">standby of another cluster</a>.</p>
         <${Command} words=${['link', 'create', 'paris', '--from', 'paris-1:9092']} /></div>`
       : links.map(link => html`<${Link} key=${link.name} link=${link} refresh=${() => setTurn(before => before + 1)} />`)}</>`
 }
@@ -54,20 +54,20 @@ function Link({ link, refresh }) {
     <${Topics} link=${link} />
     <${Command} words=${[...words('status', link), '--partitions']} />
     ${isMirroring(link) && html`<${Orders} link=${link} refresh=${refresh} onFailover=${setReport} />`}
-    ${link.state === 'failed_over' && html`<p>Clients can write to these topics. <a href="manual/failover.html">The manual</a> has the way back.</p>`}
+    ${link.state === 'failed_over' && html`<p>Clients can write to these topics. To return to the source cluster, see <a href="manual/operate/fail-back.html">Fail back after a failover</a>.</p>`}
   </section>`
 }
 
 function Problem({ problem: { kind, text, advice, partitions } }) {
   return html`<div class=${kind === 'not_mirrored' ? 'state' : 'state warn'}><div class="long">
-    ${text} ${partitions.length > 0 && `This concerns ${some(partitions)}. `}<span class="help">${advice}</span></div></div>`
+    ${text} ${partitions.length > 0 && `Affected partitions: ${some(partitions)}. `}<span class="help">${advice}</span></div></div>`
 }
 
 const Figures = ({ link }) => html`<div class="tiles">
     <div class="tile"><b>${seconds(link.lagMs)}</b><span>lag</span></div>
-    <div class="tile"><b>${figure(link.recordsBehind)}</b><span>records behind at the last answer</span></div>
-    <div class="tile"><b>${seconds(link.contactAgeMs)}</b><span>since the source last answered</span></div></div>
-  <p>${Object.entries(link.ageMs).map(([subject, ms]) => `${SUBJECTS[subject] || subject} ${ms === null ? 'not yet' : `${seconds(ms)} ago`}`).join(' · ')}</p>`
+    <div class="tile"><b>${figure(link.recordsBehind)}</b><span>records behind at the last contact</span></div>
+    <div class="tile"><b>${seconds(link.contactAgeMs)}</b><span>since the last contact with the source</span></div></div>
+  <p>Last synchronized: ${Object.entries(link.ageMs).map(([subject, ms]) => `${SUBJECTS[subject] || subject} ${ms === null ? 'not yet' : `${seconds(ms)} ago`}`).join(' · ')}</p>`
 
 function Topics({ link }) {
   const right = (name, show) => ({ name, right: true, show })
@@ -88,10 +88,10 @@ async function failOver(link, onDone) {
   const order = { action: 'failover', name: link.name }
   const rehearsal = await post(LINKS, { ...order, dryRun: true })
   return confirmAction({
-    title: `Fail link ${link.name} over?`,
-    loses: html`<p>The link stops for good, and clients can write to its ${count(link.topics.length, 'topic')} here.</p>
-      ${rehearsal.sourceAnswers && html`<p><b>The source still answers.</b> After a failover both clusters take writes, and their topics diverge.${' '}
-        The command with --drain loses nothing.</p>`}
+    title: `Fail over link ${link.name}?`,
+    loses: html`<p>The link stops permanently, and clients can write to its ${count(link.topics.length, 'topic')} here.</p>
+      ${rehearsal.sourceAnswers && html`<p><b>The source is still reachable.</b> After a failover, both clusters accept writes, and their topics diverge.${' '}
+        To fail over without losing records, run the command with --drain.</p>`}
       ${reportLines(rehearsal).map(line => html`<p>${line}</p>`)}`,
     words: words('failover', link),
     typed: link.name,

@@ -19,7 +19,7 @@ function Upgrade({ known: { levels, nodes, live } }) {
   const behind = levels.filter(one => one.newest < newest).map(one => one.node)
   const finish = () => confirmAction({
     title: 'Finish the upgrade?',
-    loses: `The cluster moves from feature level ${now} to ${newest}. After that no node can go back to the earlier release.`,
+    loses: `The cluster moves from feature level ${now} to ${newest}. After that, no node can be rolled back to the previous release.`,
     words: ['upgrade', 'finish'],
     label: 'Finish it',
     run: () => kafka('UPDATE_FEATURES', {
@@ -27,9 +27,9 @@ function Upgrade({ known: { levels, nodes, live } }) {
     }).then(requireDone)
   })
   return html`<div class="card"><h2>Upgrade</h2>
-    <p>${behind.length ? `Under way: node ${behind.join(', ')} runs an earlier release.`
-      : live.length < nodes.length ? 'Every node has to be live before it can be finished.'
-        : 'Every node runs the new release. Until the upgrade is finished, each can go back to the one before.'}</p>
+    <p>${behind.length ? `The upgrade is in progress: node ${behind.join(', ')} runs an earlier release.`
+      : live.length < nodes.length ? 'Every node must be live before you can finish the upgrade.'
+        : 'Every node runs the new release. Until the upgrade is finished, you can roll back to the previous release.'}</p>
     ${!behind.length && live.length === nodes.length && html`<div class="row"><button class="danger" onClick=${finish}>Finish the upgrade</button></div>`}
     <${Command} words=${['upgrade', 'finish']} /></div>`
 }
@@ -41,19 +41,19 @@ export function Nodes() {
       { name: 'Node', show: node => html`<a href=${`#/nodes/${node.brokerId}`}>node ${node.brokerId}</a>` },
       { name: 'Address', show: node => `${node.host}:${node.port}` },
       { name: 'Rack', show: node => node.rack || '–' },
-      { name: 'Condition', show: node => node.isFenced ? html`<span class="bad-text">away</span>`
-        : html`<span class="good-text">live</span>${node.brokerId === known.controller ? ', leads the metadata' : ''}` },
-      { name: 'Leads', right: true, show: node => number(known.topics.filter(topic => !topic.isInternal).reduce(
+      { name: 'Status', show: node => node.isFenced ? html`<span class="bad-text">down or unreachable</span>`
+        : html`<span class="good-text">live</span>${node.brokerId === known.controller ? ', metadata leader' : ''}` },
+      { name: 'Leaders', right: true, show: node => number(known.topics.filter(topic => !topic.isInternal).reduce(
         (sum, topic) => sum + topic.partitions.filter(partition => partition.leaderId === node.brokerId).length, 0)) }
     ]} /></div>
     <${Upgrade} known=${known} />
-    <div class="card"><h2>Disks</h2><${Silent} nodes=${known.silent} lacks="disks" />
+    <div class="card"><h2>Disks</h2><${Silent} nodes=${known.silent} lacks="some disks" />
       <${Table} rows=${known.disks} id=${disk => `${disk.node} ${disk.logDir}`} columns=${[
       { name: 'Node', show: disk => disk.node },
       { name: 'Directory', show: disk => html`<span class="mono long">${disk.logDir}</span>` },
       { name: 'Replicas', right: true, show: disk => number(disk.topics.reduce((sum, topic) => sum + topic.partitions.length, 0)) },
-      { name: 'Records', right: true, show: disk => bytes(disk.topics.reduce(
+      { name: 'Data size', right: true, show: disk => bytes(disk.topics.reduce(
         (sum, topic) => sum + topic.partitions.reduce((all, partition) => all + partition.partitionSize, 0), 0)) },
-      { name: 'Volume', show: disk => disk.errorCode ? html`<span class="bad-text">cannot be used</span>` : html`<${Volume} ...${disk} />` }
+      { name: 'Volume', show: disk => disk.errorCode ? html`<span class="bad-text">offline</span>` : html`<${Volume} ...${disk} />` }
     ]} /></div>`}</><${Command} words=${['node', 'list']} />`
 }

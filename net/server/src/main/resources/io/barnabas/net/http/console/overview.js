@@ -19,7 +19,7 @@ export function Overview() {
   const { answer: remote } = useAnswer(storage, [], 5000)
   const health = useVerdict()
   return html`
-    <${Answer} state=${health} what="the cluster's condition">${verdict => html`<${Summary} verdict=${verdict} />`}</>
+    <${Answer} state=${health} what="the cluster's health">${verdict => html`<${Summary} verdict=${verdict} />`}</>
     <${BalancingSummary} />
     <${Answer} state=${state} what="the nodes and topics">${() => html`
       <div class="tiles">
@@ -30,18 +30,18 @@ export function Overview() {
       </div>`}</>
     ${known && html`<${TourIfNew} known=${known} />`}
     <div class="card">
-      <h2>Traffic of the topics, in the last hour</h2>
+      <h2>Topic traffic in the last hour</h2>
       <${Answer} state=${traffic} what="the traffic">${report => html`<${TrafficCharts} report=${report} />`}</>
     </div>
     ${remote && html`<${StorageCard} report=${remote} />`}
     <div class="card">
-      <h2>Groups that are furthest behind</h2>
+      <h2>Groups with the highest lag</h2>
       <${Answer} state=${all} what="the groups' coordinators">${({ groups, silent }) => html`
-        <${Silent} nodes=${silent} lacks="groups" />
+        <${Silent} nodes=${silent} lacks="some groups" />
         <${Table} empty="There are no consumer groups." rows=${groups.slice(0, 5)} id=${group => group.groupId} columns=${[
           { name: 'Group', show: group => html`<a href=${`#/groups/${encodeURIComponent(group.groupId)}`}>${group.groupId}</a>` },
           { name: 'State', show: group => group.groupState },
-          { name: 'Records to read', right: true, show: group => html`<${Lag} of=${group} />` }
+          { name: 'Lag', right: true, show: group => html`<${Lag} of=${group} />` }
         ]} />`}</>
     </div>`
 }

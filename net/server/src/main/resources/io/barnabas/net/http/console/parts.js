@@ -71,11 +71,11 @@ export const Answer = ({ state: { answer, error }, what, children }) => html`<di
 
 /** @param isAgain whether the question is asked again, unless it was wrong */
 export const Failure = ({ error, isAgain }) => error
-  ? html`<div class="error" role="alert">${error.message}${isAgain && !(error.status < 500) ? `${/[.!?]$/.test(error.message) ? '' : '.'} Asking again …` : ''}</div>` : null
+  ? html`<div class="error" role="alert">${error.message}${isAgain && !(error.status < 500) ? `${/[.!?]$/.test(error.message) ? '' : '.'} Retrying …` : ''}</div>` : null
 
 /** Says what a page lacks while nodes do not answer. */
 export const Silent = ({ nodes, lacks }) => nodes.length > 0 && html`<div class="state warn" role="status">
-  ${nodes.length > 1 ? 'Nodes' : 'Node'} ${nodes.join(', ')} ${nodes.length > 1 ? 'give' : 'gives'} no answer: ${lacks} may be missing here. Asking again …</div>`
+  ${nodes.length > 1 ? 'Nodes' : 'Node'} ${nodes.join(', ')} ${nodes.length > 1 ? 'are' : 'is'} not responding, so ${lacks} may be missing here. Retrying …</div>`
 
 /**
  * A field to type in or to choose from. What stands in it belongs to whoever types: a page that is drawn again changes the
@@ -117,7 +117,7 @@ export function Field({ of = 'input', label, value, onType, onSet, children, ...
 /** A time to type in, or to paste from a table. */
 export const TimeField = ({ value, onSet, ...rest }) => html`<${Field} ...${rest} placeholder="2026-12-24 18:00" size="23"
   value=${value === undefined ? '' : time(value)} onSet=${async text => {
-    if (!text.trim()) throw new Error('A time looks like 2026-12-24 18:00.')
+    if (!text.trim()) throw new Error('Enter a time, such as 2026-12-24 18:00.')
     return onSet(Number(await typedValue({ time: text })))
   }} />`
 
@@ -154,7 +154,7 @@ async function toClipboard(text) {
   document.addEventListener('copy', fill)
   const isCopied = document.execCommand('copy')
   document.removeEventListener('copy', fill)
-  if (!isCopied) throw new Error('The browser does not copy.')
+  if (!isCopied) throw new Error('The browser did not copy the text.')
 }
 
 /** A button that copies a text, and says so for a moment. */
@@ -168,7 +168,7 @@ export function Copy({ text }) {
   return html`<button type="button" onClick=${copy}>${outcome && outcome.text === text ? outcome.says : 'Copy'}</button>`
 }
 
-export const NoCommand = () => html`<div class="command">There is no command for this, since the command line cannot express the name.</div>`
+export const NoCommand = () => html`<div class="command">There is no CLI command for this action, because the name cannot be written on a command line.</div>`
 
 /** The line that does the same in a terminal. `words` may also be a list of several commands' words; `input` is a line for its standard input. */
 export function Command({ words, input }) {
@@ -176,7 +176,7 @@ export function Command({ words, input }) {
   // A shell cannot pass a NUL character.
   if (commands.flat().some(word => String(word.operand ?? word).includes('\0'))) return html`<${NoCommand} />`
   const line = (input === undefined ? '' : `printf '%s\\n' ${shell(input)} | `) + commands.map(commandLine).join(' && ')
-  return html`<div class="command"><span>As command</span><code>${line}</code><${Copy} text=${line} /></div>`
+  return html`<div class="command"><span>CLI command</span><code>${line}</code><${Copy} text=${line} /></div>`
 }
 
 /**
@@ -270,7 +270,7 @@ export function Paged({ what, rows, text, empty, ...table }) {
   const skip = from < found.length ? from : 0
   return html`<div class="paged">${(rows.length > PAGE_SIZE || wanted) && html`<div class="fields">
       <${Field} type="search" label=${`Find ${what}`} value=${wanted} onType=${typed => setView({ wanted: typed, from: 0 })} /></div>`}
-    <${Table} ...${table} rows=${found.slice(skip, skip + PAGE_SIZE)} empty=${wanted ? 'Nothing has that text.' : empty} />
+    <${Table} ...${table} rows=${found.slice(skip, skip + PAGE_SIZE)} empty=${wanted ? 'Nothing matches the search.' : empty} />
     <${Pager} skip=${skip} total=${found.length} onMove=${to => setView({ wanted, from: to })} /></div>`
 }
 
@@ -338,5 +338,5 @@ export function Chart({ at, series, height = 170 }) {
     return () => { window.removeEventListener('resize', resize); plot.current.destroy() }
   }, [theme, hasData])
   useEffect(() => { if (hasData) plot.current.setData(data()) }, [at && at[at.length - 1]])
-  return html`<div>${!hasData && html`<p class="soft">The chart begins in a moment.</p>`}<div ref=${box}></div></div>`
+  return html`<div>${!hasData && html`<p class="soft">Collecting data for the chart …</p>`}<div ref=${box}></div></div>`
 }

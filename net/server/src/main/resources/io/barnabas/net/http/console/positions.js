@@ -13,7 +13,7 @@ const TARGETS = {
   latest: ['the end', '--to-latest'],
   time: ['a time', '--to-datetime', 'Time (UTC)'],
   offset: ['an offset', '--to-offset', 'Offset'],
-  shift: ['the position plus or minus', '--shift-by', 'Records']
+  shift: ['the current offset plus or minus', '--shift-by', 'Records']
 }
 
 /** Groups partitions as Kafka's requests do. */
@@ -23,7 +23,7 @@ const byTopic = (partitions, fields = () => ({})) => [...Map.groupBy(partitions,
 function membersRefusal({ members }) {
   const names = [...new Set(members.map(one => `${one.clientId} at ${one.clientHost}`))]
   return members.length > 0 && `The group has ${count(members.length, 'active member')}: ${names.slice(0, 5).join(', ')}${names.length > 5 ? ', …' : ''}. ` +
-    'Stop them first, or they would go on from where they are.'
+    'Stop them first. Otherwise they would continue from their current offsets.'
 }
 
 /** Returns the partitions that the command would choose: those with a position, or all of a topic, or one. */
@@ -35,7 +35,7 @@ async function chosen(known, name, { topic, partition }) {
   const all = topic === '' ? group.partitions.filter(one => positionOf(one) !== undefined)
     : known.topics.filter(one => one.name === topic).flatMap(one => one.partitions).map(one => ({ topic, partition: one.partitionIndex }))
       .filter(one => partition === '' || one.partition === Number(partition)).sort((a, b) => a.partition - b.partition)
-  if (all.length === 0) throw new Error(partition === '' ? 'The group has no positions there now.' : `Topic ${topic} has no partition ${partition}.`)
+  if (all.length === 0) throw new Error(partition === '' ? 'The group has no offsets on the selected partitions.' : `Topic ${topic} has no partition ${partition}.`)
   return all.map(one => ({ topic: one.topic, partition: one.partition, from: positions.get(placeOf(one)) }))
 }
 
@@ -45,8 +45,8 @@ async function planned(known, partitions, to, value) {
   const [starts, ends, atTime] = await Promise.all([ask(-2), ask(-1), to === 'time' ? ask(value) : undefined])
   return partitions.map(one => {
     const id = placeOf(one)
-    if ([starts, ends, atTime].some(found => found && !found.has(id))) throw new Error(`The leader of ${id} gives no offsets now. Nothing was changed.`)
-    if (to === 'shift' && one.from === undefined) throw new Error(`The group has no position on ${id} that could be shifted.`)
+    if ([starts, ends, atTime].some(found => found && !found.has(id))) throw new Error(`The leader of ${id} did not return its offsets. Nothing was changed.`)
+    if (to === 'shift' && one.from === undefined) throw new Error(`The group has no offset on ${id} to shift.`)
     const [start, end] = [starts.get(id), ends.get(id)]
     const wanted = { earliest: start, latest: end, offset: value, shift: one.from + value, time: atTime && atTime.get(id) >= 0 ? atTime.get(id) : end }[to]
     const within = offset => Math.min(Math.max(offset, start), end)
@@ -103,10 +103,10 @@ export function ChangePositions({ group, refresh }) {
     return confirmAction({
       title: `Reset the offsets of group ${group.groupId}?`,
       loses: [
-        `The positions on ${count(plan.length, 'partition')} are replaced.`,
+        `The offsets on ${count(plan.length, 'partition')} will be replaced.`,
         sum(1) > 0 && `The group skips up to ${count(sum(1), 'record')}.`,
         sum(-1) > 0 && `The group reads up to ${count(sum(-1), 'record')} again.`,
-        isQueue(group) && 'Delivery counts and acknowledgements there are lost.'
+        isQueue(group) && 'Delivery counts and acknowledgements on those partitions are lost.'
       ].filter(Boolean).join(' '),
       details: html`<${Preview} rows=${plan} hasNext />`,
       words: resetWords(to === 'time' ? new Date(value).toISOString() : value),
@@ -116,13 +116,13 @@ export function ChangePositions({ group, refresh }) {
     })
   }
   const remove = async known => {
-    if (!topic) throw new Error('Choose the topic whose offsets are to be deleted. For all topics, delete the group.')
+    if (!topic) throw new Error('Choose the topic whose offsets you want to delete. To delete the offsets of all topics, delete the group.')
     const partitions = (await chosen(known, group.groupId, scope)).filter(one => one.from !== undefined)
-    if (partitions.length === 0) throw new Error('The group has committed no offset there.')
+    if (partitions.length === 0) throw new Error('The group has no committed offsets on the selected partitions.')
     return confirmAction({
       title: `Delete offsets of group ${group.groupId}?`,
-      loses: `The group loses its positions on ${count(partitions.length, 'partition')} of ${topic}. ` +
-        'Its consumers then begin where their auto.offset.reset says, by default at the end.',
+      loses: `The group loses its offsets on ${count(partitions.length, 'partition')} of ${topic}. ` +
+        'Its consumers then start according to their auto.offset.reset, by default at the end.',
       details: html`<${Preview} rows=${partitions} />`,
       words: ['group', 'delete', ...operands(group.groupId), ...topicOption],
       label: 'Delete the offsets',
@@ -130,7 +130,7 @@ export function ChangePositions({ group, refresh }) {
       run: () => kafka('OFFSET_DELETE', { groupId: group.groupId, topics: byTopic(partitions) }, { node: group.coordinator }).then(requireDone)
     })
   }
-  return html`<form class="card" onSubmit=${act(reset)}><h2>Change positions</h2><div class="fields">
+  return html`<form class="card" onSubmit=${act(reset)}><h2>Change offsets</h2><div class="fields">
       <${Field} of="select" label="Topic" value=${topic} onType=${set('topic')}>
         <option value="">all topics</option>${topics.map(name => html`<option key=${name} value=${name}>${name}</option>`)}</>
       ${topic && html`<${Field} key="partition" label="Partition" type="number" min="0" placeholder="all" value=${draft.partition} onType=${set('partition')} />`}
@@ -146,9 +146,9 @@ export function ChangePositions({ group, refresh }) {
 
 export const deleteGroup = group => confirmAction({
   title: `Delete group ${group.groupId}?`,
-  loses: (group.failure ? 'The group loses all its positions, which cannot be read now. '
-    : `The group loses its positions on ${count(group.partitions.filter(one => positionOf(one) !== undefined).length, 'partition')}. `) +
-    'Consumers that use its name again begin as a new group, by default at the end. The records stay.',
+  loses: (group.failure ? 'The group loses all its offsets, which cannot be read now. '
+    : `The group loses its offsets on ${count(group.partitions.filter(one => positionOf(one) !== undefined).length, 'partition')}. `) +
+    'Consumers that use its name again start as a new group, by default at the end. No records are deleted.',
   words: ['group', 'delete', ...operands(group.groupId)],
   label: 'Delete the group',
   typed: group.groupId,

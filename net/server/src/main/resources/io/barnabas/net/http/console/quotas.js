@@ -49,11 +49,11 @@ function QuotaForm({ old, close }) {
     : Object.keys(TYPES).filter(type => draft[type]).map(type => ({ entityType: type, entityName: draft[type] === '*' ? null : draft[type] }))
   const changes = Object.keys(LIMITS).map(key => [key, (draft[key] || '').trim()]).filter(([key, text]) => text !== (before[key] || ''))
   const submit = () => {
-    if (!old && (entity.length === 0 || changes.length === 0)) throw new Error('Name a user, a client id or an address, and at least one limit.')
+    if (!old && (entity.length === 0 || changes.length === 0)) throw new Error('Enter a user, a client id or an address, and at least one limit.')
     return changes.length === 0 || alter(entity, changes)
   }
   return html`<${Form} label="Save the quota" close=${close} submit=${submit} words=${commandsOf(entity, changes)}
-    help=${`${old ? `For ${payerOf(entity)}. An empty field is no limit.` : 'The name * is all that have no quota of their own.'} Rates may be written as 1MB.`}>
+    help=${`${old ? `For ${payerOf(entity)}. An empty field means no limit.` : 'The name * sets the default for those without a quota of their own.'} Rates may be written as 1MB.`}>
     ${!old && Object.entries(TYPES).map(([type, [, label]]) => html`<${Field} label=${label} ...${field(type)} />`)}
     ${Object.entries(LIMITS).map(([key, [name, unit]]) => html`<${Field} label=${`${name} (${unit})`} size="12" ...${field(key)} />`)}</>`
 }
@@ -76,7 +76,7 @@ export function Quotas({ state, refresh }) {
   const payer = quota => payerOf(quota.entity)
   return html`<section class="card" aria-label="Quotas"><h2>Quotas</h2><${Answer} state=${state} what="the quotas">${all => html`
     <${Paged} what="quotas" empty="There are no quotas." rows=${all} text=${payer} id=${quota => JSON.stringify(quota.entity)} columns=${[
-      { name: 'For', show: quota => html`<span class="name long">${payer(quota)}</span>` },
+      { name: 'Applies to', show: quota => html`<span class="name long">${payer(quota)}</span>` },
       { name: 'Limits on each node', show: limitsOf },
       { name: '', right: true, show: quota => html`<div class="actions">
         <button aria-label=${`Change the quota of ${payer(quota)}`} onClick=${() => setForm({ old: quota })}>Change</button>

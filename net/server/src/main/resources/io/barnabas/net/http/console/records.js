@@ -89,7 +89,7 @@ export function Records({ topic, query, at, refresh }) {
   const tabStop = found.some(record => idOf(record) === focused) ? focused : found[0] && idOf(found[0])
   return html`
     <div class="fields">
-      <${Field} of="select" label="From where" value=${isOffset ? 'offset' : isTime ? 'time' : criteria.from}
+      <${Field} of="select" label="Read mode" value=${isOffset ? 'offset' : isTime ? 'time' : criteria.from}
         onSet=${where => go({
           newest: { from: 'newest', follow: undefined },
           oldest: { from: 'oldest', follow: undefined },
@@ -99,17 +99,17 @@ export function Records({ topic, query, at, refresh }) {
           time: { from: `time:${Date.now() - 3600000}`, follow: undefined }
         }[where])}>
         <option value="newest">Newest first</option><option value="oldest">From the beginning</option>
-        <option value="offset">From an offset</option><option value="time">From a time</option><option value="end">As they come</option>
+        <option value="offset">From an offset</option><option value="time">From a time</option><option value="end">Follow new records</option>
         <option value="key">Find by key</option>
       </>
       ${isOffset && field('from', 'Offset', '0', 'number')}
       ${isTime && html`<${TimeField} label="Time (UTC)" value=${Number(criteria.from.slice(5))} onSet=${ms => go({ from: `time:${ms}` })} />`}
       ${isFind ? html`<${FindFields} criteria=${criteria} go=${go} />` : html`
-        ${field('contains', 'Holds this text', 'anywhere')}
-        ${field('where', 'Field of JSON', 'city=Rome')}
+        ${field('contains', 'Contains text', 'anywhere')}
+        ${field('where', 'JSON field', 'city=Rome')}
         ${field('columns', 'Fields as columns', 'city,order')}
         ${field('partition', 'Partition', 'all', 'number')}`}
-      ${!criteria.follow && html`<${Field} of="select" label="How many" value=${criteria.limit} onSet=${limit => go({ limit })}>
+      ${!criteria.follow && html`<${Field} of="select" label="Limit" value=${criteria.limit} onSet=${limit => go({ limit })}>
         ${[...new Set(['50', '200', '1000', criteria.limit])].map(limit => html`<option value=${limit}>${limit} records</option>`)}</>`}
       ${state.running && html`<button onClick=${halt}>Stop</button>`}
     </div>
@@ -125,9 +125,9 @@ export function Records({ topic, query, at, refresh }) {
             toggle=${() => setOpen(open === id ? undefined : id)} focus=${() => setFocused(id)} />`
         })}</tbody></table>`}
       ${found.length === 0 && !state.error && (state.running
-        ? html`<p class="soft waits">${criteria.follow ? 'Waiting for records …' : 'Looking …'}</p>`
+        ? html`<p class="soft waits">${criteria.follow ? 'Waiting for records …' : 'Searching …'}</p>`
         : isFind ? !search && html`<p class="soft">Enter a key or a header.</p>` : html`<${Nothing} topic=${topic} scanned=${state.scanned} />`)}
-      ${isFind ? html`<${FindSummary} shown=${found.length} summary=${state.summary} go=${go} />` : html`<p class="soft">${number(found.length)} shown, ${number(state.scanned)} looked at${state.running ? ' so far' : ''}
+      ${isFind ? html`<${FindSummary} shown=${found.length} summary=${state.summary} go=${go} />` : html`<p class="soft">${number(found.length)} shown, ${number(state.scanned)} scanned${state.running ? ' so far' : ''}
         ${!criteria.follow && html` · <a download=${`${topic}.jsonl`} href=${all(topic, criteria)}>Export all, for “barnabas produce --records”</a>`}</p>`}
     </div>
     <div class="row"><${Send} topic=${topic} label="Send a record" onSent=${showSent} />
@@ -173,8 +173,8 @@ function Row({ topic, subjects, record, columns, isOpen, isTabStop, toggle, focu
       <td class="right mono" data-name="Offset"><div>${number(record.offset)}</div></td>
       <td class="mono key" data-name="Key"><div><${Encoding} schema=${record.keySchema} misfit=${keyMisfit} />${record.key === null ? html`<span class="soft">–</span>` : visible(record.keyJson ?? record.key)}</div></td>
       ${columns.map(name => html`<td class="mono" data-name=${name}><div>${Object.hasOwn(record.columns ?? {}, name) ? visible(record.columns[name]) : ''}</div></td>`)}
-      <td class="mono value" data-name="Value"><div><${Encoding} schema=${record.valueSchema} misfit=${valueMisfit} />${record.error || (record.value === null ? html`<span class="soft">deleted</span>` : visible(value))}</div></td></tr>
-    ${isOpen && html`<tr class="opened"><td colspan=${5 + columns.length}><pre tabindex="0">${record.error || (record.value === null ? 'deleted' : visible(pretty(value)))}</pre>
+      <td class="mono value" data-name="Value"><div><${Encoding} schema=${record.valueSchema} misfit=${valueMisfit} />${record.error || (record.value === null ? html`<span class="soft">null (tombstone)</span>` : visible(value))}</div></td></tr>
+    ${isOpen && html`<tr class="opened"><td colspan=${5 + columns.length}><pre tabindex="0">${record.error || (record.value === null ? 'null (tombstone)' : visible(pretty(value)))}</pre>
       ${typeof record.key === 'string' && html`<p class="mono long"><span class="soft">Key </span><span class="name">${visible(record.keyJson ?? record.key)}</span></p>`}
       ${[keyMisfit, valueMisfit].map(misfit => misfit && html`<p class="warn-text long">${visible(misfit.reason)}</p>`)}
       ${schemas.map(([side, { subject, version, type, id }]) => html`<p class="soft">${side} decoded with <${SchemaLink} subject=${subject} version=${version} /> (${type}, id ${id})</p>`)}
@@ -191,10 +191,10 @@ const Encoding = ({ schema, misfit }) => misfit ? html`<span class="tag warn" ti
 function Nothing({ topic, scanned }) {
   const { answer } = useAnswer(() => scanned > 0 ? Promise.resolve() : past(topic), [topic, scanned])
   if (!answer || answer.left > 0) return html`<p class="soft">Nothing found.</p>`
-  if (answer.written === 0) return html`<p class="soft">Nothing has been written here yet.</p>`
-  return html`<p>Nothing is left of the ${count(answer.written, 'record')} that ${answer.written === 1 ? 'was' : 'were'} written here.</p>
-    ${answer.keptMs >= 0 && html`<p>The topic keeps records for ${duration(answer.keptMs)} (retention.ms), counted from the time that they carry.
-      Those that are older when they are written go soon after. To keep what comes for good:</p>
+  if (answer.written === 0) return html`<p class="soft">No records have been written to this topic yet.</p>`
+  return html`<p>The ${count(answer.written, 'record')} written to this topic ${answer.written === 1 ? 'has' : 'have'} been deleted.</p>
+    ${answer.keptMs >= 0 && html`<p>The topic keeps records for ${duration(answer.keptMs)} (retention.ms), counted from their timestamps.
+      ${' '}Records with older timestamps are deleted soon after they are written. To keep new records indefinitely, run:</p>
       <${Command} words=${['config', 'set', ...operands(`topic:${topic}`, 'retention.ms=-1')]} />`}`
 }
 

@@ -41,7 +41,7 @@ export function Schemas() {
     <div class="row"><span class="grow"><${Field} type="search" placeholder="Find a subject" aria-label="Find a subject" autofocus value=${wanted} onType=${setWanted} /></span></div>
     <div class="card"><${Answer} state=${state} what="the subjects">${all => html`<${Table}
       rows=${all.filter(one => one.subject.includes(wanted))} id=${one => one.subject}
-      empty=${wanted ? 'No subject has that in its name.' : 'There are no schemas yet.'} columns=${[
+      empty=${wanted ? 'No subject matches the search.' : 'There are no schemas yet.'} columns=${[
         { name: 'Subject', show: one => html`<${SchemaLink} subject=${one.subject} />` },
         { name: 'Type', show: one => one.schemaType },
         { name: 'Latest version', right: true, show: one => one.version },
@@ -63,7 +63,7 @@ async function describe(subject) {
 export function Subject({ name, query }) {
   const state = useAnswer(() => describe(name), [name, query.version])
   return html`<h1>${name}</h1><${Answer} state=${state} what="the subject">${({ versions, compatibility, mode }) => {
-    if (versions.length === 0) return html`<p>There is no subject ${name}. <a href="#/schemas">To the schemas</a></p>`
+    if (versions.length === 0) return html`<p>There is no subject ${name}. <a href="#/schemas">Go to the schemas</a></p>`
     const numbered = number => versions.find(one => String(one.version) === number)
     const shown = numbered(query.version) || versions.findLast(one => !one.deleted) || versions.at(-1)
     const other = numbered(query.from) || versions[versions.indexOf(shown) - 1]
@@ -100,12 +100,12 @@ function Changes({ from, to, versions }) {
   const verdict = (reader, writer, reasons, warnings = []) => html`<p class=${reasons.length || warnings.length ? 'warn-text' : 'good-text'}>
     Version ${reader.version} ${reasons.length ? 'cannot' : 'can'} read records of version ${writer.version}${!reasons.length && warnings.length ? ', but some values change' : ''}.</p>
     <${Reasons} reasons=${[...reasons, ...warnings]} />`
-  return html`<div class="card"><h2>What changed</h2>
+  return html`<div class="card"><h2>Changes</h2>
     <div class="fields"><${Field} of="select" label="Compared with" value=${from.version}
       onSet=${number => { location.hash = addressOf(subject, { version: to.version, from: number }) }}>
       ${versions.filter(one => one !== to).map(one => html`<option value=${one.version}>version ${one.version}</option>`)}</></div>
     <${Answer} state=${state} what="the changes">${({ diff, backward, forward, backwardWarnings, forwardWarnings }) => html`
-      ${diff.length ? html`<pre class="diff" tabindex="0">${diff.map(line => html`<div class=${LINES[line[0]]}>${line}</div>`)}</pre>` : html`<p>The texts are the same.</p>`}
+      ${diff.length ? html`<pre class="diff" tabindex="0">${diff.map(line => html`<div class=${LINES[line[0]]}>${line}</div>`)}</pre>` : html`<p>The schemas are identical.</p>`}
       ${verdict(to, from, backward, backwardWarnings)}${verdict(from, to, forward, forwardWarnings)}`}</>
     <${Command} words=${['schema', 'diff', ...operands(subject, from.version, to.version)]} /></div>`
 }
@@ -126,13 +126,13 @@ async function rulesOf(topic) {
 function Access({ topic }) {
   // A user who may not list ACLs is told so once.
   const state = useAnswer(() => rulesOf(topic).catch(error => ({ refusal: error.message })), [topic])
-  return html`<div class="card"><h2>Who may read it</h2><${Answer} state=${state} what="the rules">${({ isOpen, refusal, rules }) => isOpen
-    ? html`<p>Everybody: the cluster has no ACLs.</p>`
-    : html`<p class="soft">The ACLs of topic <a href=${`#/topics/${encodeURIComponent(topic)}`}>${topic}</a> decide; super users need none. ${refusal}</p>
-      ${rules && html`<${Table} empty="There are none." rows=${rules} id=${JSON.stringify} columns=${[
+  return html`<div class="card"><h2>Permissions</h2><${Answer} state=${state} what="the ACLs">${({ isOpen, refusal, rules }) => isOpen
+    ? html`<p>Every client has full access, because the cluster does not enforce ACLs.</p>`
+    : html`<p class="soft">The ACLs of topic <a href=${`#/topics/${encodeURIComponent(topic)}`}>${topic}</a> apply to this subject. Super users need no ACLs. ${refusal}</p>
+      ${rules && html`<${Table} empty="The topic has no ACLs." rows=${rules} id=${JSON.stringify} columns=${[
         { name: 'User', show: rule => rule.principal.replace('User:', '') },
         { name: '', unseen: 'Permission', show: rule => rule.allows ? `may ${rule.what}` : html`<span class="bad-text">may not ${rule.what}</span>` },
-        { name: 'By the rule for', show: rule => `topic ${rule.resourceName}${rule.patternType === 4 ? '*' : ''}` },
+        { name: 'ACL resource', show: rule => `topic ${rule.resourceName}${rule.patternType === 4 ? '*' : ''}` },
         { name: 'From', show: rule => rule.host === '*' ? 'anywhere' : rule.host }
       ]} />`}`}</></div>`
 }
@@ -170,7 +170,7 @@ function Register({ label, base }) {
       <button class="main" disabled=${!subject || !schema}>Register</button>
       <button type="button" onClick=${() => setDraft(undefined)}>Close</button>
       ${reasons && html`<span class=${reasons.length ? 'bad-text' : warnings.length ? 'warn-text' : 'good-text'} role="status">
-        ${reasons.length ? 'The subject would refuse it.' : `The subject would take it${warnings.length ? ', but some values change' : ''}.`}</span>`}</div>
+        ${reasons.length ? 'The subject would reject this schema.' : `The subject would accept this schema${warnings.length ? ', but some values change' : ''}.`}</span>`}</div>
     <${Reasons} reasons=${[...(reasons || []), ...warnings]} /><${Failure} error=${told.error} />
     <${Command} words=${['schema', 'register', ...operands(subject || 'SUBJECT', 'FILE'), '--type', schemaType.toLowerCase(),
       ...(references || []).flatMap(one => option('--reference', `${one.name}=${one.subject}:${one.version}`))]} /></form>`

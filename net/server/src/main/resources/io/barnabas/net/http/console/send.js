@@ -42,8 +42,8 @@ async function sendChecked(topic, records, send) {
     title: `Send to ${topic} without its schema?`,
     loses: subjects
       ? `The ${sides.join(' and the ')} will be sent without being encoded with a schema of the topic (${
-        sides.flatMap(side => subjectsOf(subjects, side)).join(', ') || 'it has none'}). Consumers that expect one will fail on ${records.length > 1 ? 'these records' : 'this record'}.`
-      : 'The schema registry gives no answer, so it is not known whether the topic has schemas. Consumers that expect one would fail.',
+        sides.flatMap(side => subjectsOf(subjects, side)).join(', ') || 'it has none'}). Consumers that expect a schema will fail on ${records.length > 1 ? 'these records' : 'this record'}.`
+      : 'The schema registry is not responding, so the schemas of the topic are unknown. Consumers that expect a schema would fail.',
     label: 'Send without the schema',
     run: send
   })
@@ -69,7 +69,7 @@ export function SendAll({ records }) {
     }
     sendChecked(to, whole, send).then(() => undefined, error => error).then(error => setTold(({ text }) => ({ text, error })))
   }
-  return html`<form class="row" onSubmit=${submit}><${Field} aria-label="To which topic" placeholder="To which topic" value=${to} onType=${setTo} />
+  return html`<form class="row" onSubmit=${submit}><${Field} aria-label="Destination topic" placeholder="Destination topic" value=${to} onType=${setTo} />
     <button class="main" disabled=${!to}>Send ${number(whole.length)}</button>
     <button type="button" onClick=${() => setTo(undefined)}>Close</button>
     <span class="good-text" role="status">${told.text}</span><${Failure} error=${told.error} /></form>`
@@ -151,10 +151,10 @@ function SendForm({ topic, record, onSent, close }) {
       : html`<${Field} of="textarea" class="mono" aria-label="Value" rows="5" spellcheck=${false} readonly=${value.format === STORED} value=${value.text} onType=${set('value')} />`}
     <${Headers} headers=${draft.headers} onChange=${change => setDraft(before => ({ ...before, headers: change(before.headers) }))} />
     ${misfits.length > 0 && html`<div class="state warn" role="status">The ${misfits.join(' and the ')} will not be encoded with a schema of ${draft.topic}.
-      ${' '}Consumers that expect one will fail on this record.</div>`}
+      ${' '}Consumers that expect a schema will fail on this record.</div>`}
     <div class="row"><button class="main" aria-disabled=${String(Boolean(told.isRunning))}>Send</button><button type="button" onClick=${close}>Close</button>
       <span class="good-text" role="status">${told.text}</span></div><${Failure} error=${told.error} />
-    <p class="soft">Plain text that begins with <code>base64:</code> stands for bytes.</p>
+    <p class="soft">To send binary data, enter <code>base64:</code> followed by the Base64-encoded bytes.</p>
     <${Command} input=${JSON.stringify(parts)} words=${produceWords(draft, key, value)} /></form>`
 }
 
@@ -173,7 +173,7 @@ function Headers({ headers, onChange }) {
   }
   return html`<div>${headers.map(({ id, name, value }, i) => html`<div class="fields" key=${id}>
       <${Field} label=${`Header ${i + 1}`} class="mono" value=${name} onType=${set(id, 'name')} />
-      <${Field} label=${`Text of header ${i + 1}`} class="mono" placeholder=${value === null ? 'null' : ''} value=${value} onType=${set(id, 'value')} />
+      <${Field} label=${`Value of header ${i + 1}`} class="mono" placeholder=${value === null ? 'null' : ''} value=${value} onType=${set(id, 'value')} />
       <button type="button" aria-label=${`Remove header ${i + 1}`} onClick=${event => remove(event, id)}>Remove</button></div>`)}</div>
     <div class="row"><button type="button" class="add-header" onClick=${add}>Add a header</button></div>`
 }

@@ -40,7 +40,7 @@ function AddPartitions({ topic, now, refresh }) {
     return await confirmOnTopic(topic, {
       title: `Grow ${topic} from ${number(now)} to ${number(Number(total))} partitions?`,
       loses: html`<p>Keys will go to other partitions than before. The records that are stored stay where they are, so consumers may
-        ${' '}read a key's new records before its old ones, and compaction will not remove the old ones.</p><p>Partitions cannot be removed again.</p>`,
+        ${' '}read a key's new records before its old ones, and compaction will not remove the old ones.</p><p>Partitions cannot be removed later.</p>`,
       words,
       label: 'Add partitions',
       run: () => create(false).then(refresh)
@@ -73,12 +73,12 @@ function ReplicationFactor({ topic, now, refresh }) {
       label: 'Lower the factor',
       run
     })
-    return isDone && html`The cluster changes the replication factor to ${factor}. <a href="#/balancing">Show the moves</a>`
+    return isDone && html`The cluster is changing the replication factor to ${factor}. <a href="#/balancing">Show the moves</a>`
   }
   return html`<${Action} title="Replication factor" label="Change the factor" words=${words} act=${act}>
     <${Field} label="Replicas" type="number" min="1" max="32767" required value=${text} onType=${setTyped} />
     ${racks && html`<${Field} of="select" label="Racks" value=${racks} onSet=${setRacks}>
-      <option value="separate">One replica in each</option><option value="shared">Replicas may share a rack</option></>`}</>`
+      <option value="separate">One replica per rack</option><option value="shared">Replicas may share a rack</option></>`}</>`
 }
 
 const TRIM_REFUSALS = {
@@ -97,8 +97,8 @@ async function deleteRecords(topic, cuts) {
   }))
   const failed = answers.flat().filter(one => one.errorCode)
   if (failed.length === 0) return
-  const reason = failed[0].reason || TRIM_REFUSALS[failed[0].errorCode] || `Refused with error ${failed[0].errorCode}.`
-  throw new Error(failed.length === cuts.length ? reason : `${reason} This concerns ${failed.length} of ${cuts.length} partitions, such as ${failed[0].partitionIndex}.`)
+  const reason = failed[0].reason || TRIM_REFUSALS[failed[0].errorCode] || `The request failed with error code ${failed[0].errorCode}.`
+  throw new Error(failed.length === cuts.length ? reason : `${reason} This affects ${failed.length} of ${cuts.length} partitions, such as ${failed[0].partitionIndex}.`)
 }
 
 /** Returns the partitions with the offset below which they lose their records, as `partition trim` finds it. */
@@ -133,8 +133,8 @@ function Trim({ topic, partitions, refresh }) {
     const [held, readers] = await Promise.all([usage({ topic, count: partitions }), readersOf(topic, cuts)])
     return await confirmOnTopic(topic, {
       title: `Trim ${topic}?`,
-      loses: html`<p>Up to ${count(records, 'record')} (about ${bytes(bytesBelow(cuts, held))}) in ${count(cuts.length, 'partition')} will be deleted for good${
-        kind === 'time' && `: those before ${time(timeMs)} UTC`}. ${number(sum(all, one => one.end - one.cut))} will be left there.</p>${readers}`,
+      loses: html`<p>Up to ${count(records, 'record')} (about ${bytes(bytesBelow(cuts, held))}) in ${count(cuts.length, 'partition')} will be deleted permanently${
+        kind === 'time' && `: those before ${time(timeMs)} UTC`}. ${number(sum(all, one => one.end - one.cut))} will remain.</p>${readers}`,
       words: wordsFor(kind === 'time' ? new Date(timeMs).toISOString() : typed),
       label: 'Delete the records',
       typed: topic,
@@ -156,8 +156,8 @@ function Delete({ topic }) {
     const isDone = await confirmAction({
       title: `Delete topic ${topic}?`,
       loses: html`<p>${held.records === null ? 'All its records (their number is not known, since a partition has no leader)'
-        : `Up to ${count(held.records, 'record')} (${size(held.bytes)})`} in ${count(held.partitions, 'partition')} will be deleted for good,
-        ${' '}with all replicas and the topic's settings.${held.remoteBytes > 0 && ` So will ${bytes(held.remoteBytes)} in the remote storage, after storage.backup.retention.ms.`}</p>
+        : `Up to ${count(held.records, 'record')} (${size(held.bytes)})`} in ${count(held.partitions, 'partition')} will be deleted permanently,
+        ${' '}with all replicas and the topic's settings.${held.remoteBytes > 0 && ` Its ${bytes(held.remoteBytes)} in remote storage will be deleted after storage.backup.retention.ms.`}</p>
         ${readers}${topic === '_schemas' && html`<p>This topic holds the schema registry. All schemas will be lost.</p>`}`,
       words,
       label: 'Delete the topic',

@@ -16,7 +16,7 @@ async function partitionsOf(topic) {
 
 /** Number() alone would read an empty item as node 0. */
 function nodeId(text) {
-  if (!/^\s*\d+\s*$/.test(text)) throw new Error('Replicas are ids of nodes with commas between, such as 1, 2, 3.')
+  if (!/^\s*\d+\s*$/.test(text)) throw new Error('Enter node ids separated by commas, such as 1, 2, 3.')
   return Number(text)
 }
 
@@ -53,7 +53,7 @@ function Replicas({ topic, partition, held }) {
   const now = partition.replicaNodes.join(', ')
   if (partition.move) {
     const { addingReplicas: adding, removingReplicas: removing } = partition.move
-    return html`${now} <span class="warn-text">${adding.length > 0 ? `moves to ${adding.join(', ')}` : `leaves ${removing.join(', ')}`}</span>`
+    return html`${now} <span class="warn-text">${adding.length > 0 ? `moving to ${adding.join(', ')}` : `leaving ${removing.join(', ')}`}</span>`
   }
   return html`<${Field} class="mono" size="10" aria-label=${`Replicas of partition ${partition.partitionIndex}`} value=${now}
     onSet=${text => move(topic, partition, held, text)} />`
@@ -69,13 +69,13 @@ export function Partitions({ topic, query, at, remote, verdict }) {
   const leaderOf = partition => leaders.get(partition.partitionIndex) ?? partition.leaderId
   const traffic = index => `#/topics/${encodeURIComponent(topic)}/traffic?partition=${index}`
   return html`<div class="card"><${Answer} state=${state} what="the partitions">${partitions => html`
-    ${report && html`<${Silent} nodes=${report.silent} lacks="traffic that was served there" />`}
+    ${report && html`<${Silent} nodes=${report.silent} lacks="some traffic" />`}
     <${Table} rows=${partitions.slice(first, first + PAGE)} id=${partition => partition.partitionIndex} columns=${[
       { name: 'Partition', show: ({ partitionIndex: index }) => html`<a href=${traffic(index)} aria-label=${`Traffic of partition ${index}`}>${index}</a>` },
       { name: 'Leader', show: partition => leaderOf(partition) < 0 ? html`<span class="bad-text">none</span>` : leaderOf(partition) },
-      { name: 'Epoch', right: true, show: partition => number(partition.leaderEpoch) },
+      { name: 'Leader epoch', right: true, show: partition => number(partition.leaderEpoch) },
       { name: 'Replicas', show: partition => html`<${Replicas} topic=${topic} partition=${partition} held=${held.get(partition.partitionIndex)} />` },
-      { name: 'In sync', show: partition => html`<span class=${partition.isrNodes.length < partition.replicaNodes.length ? 'warn-text' : ''}>
+      { name: 'ISR', show: partition => html`<span class=${partition.isrNodes.length < partition.replicaNodes.length ? 'warn-text' : ''}>
         ${partition.isrNodes.join(', ')}</span>` },
       ...usageColumns(partition => held.get(partition.partitionIndex))
     ]} />

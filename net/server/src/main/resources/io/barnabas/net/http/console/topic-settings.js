@@ -14,21 +14,21 @@ const AMOUNTS = {
     const cuts = await describeTopic(topic).then(described => bounds(described, Date.now() - keptMs)).catch(() => undefined)
     return { cuts, text: cuts
       ? `That is up to ${number(sum(cuts, one => one.cut - one.start))} of the ${count(sum(cuts, one => one.end - one.start), 'record')} that the topic has now.`
-      : 'How many is not known, since a leader gives no answer.' }
+      : 'The number of affected records is unknown, because a leader is not responding.' }
   },
   async retention_size(topic, keptBytes) {
     const { partitions } = await usage({ topic, count: 2 ** 31 - 1 })
     const above = sum(partitions, one => Math.max(0, Math.max(one.bytes, one.remoteBytes) - keptBytes))
-    return { text: partitions.some(one => one.bytes === null) ? 'How much is not known, since a partition has no leader.'
-      : `About ${bytes(above)} are above ${bytes(keptBytes)} now.` }
+    return { text: partitions.some(one => one.bytes === null) ? 'The amount of affected data is unknown, because a partition has no leader.'
+      : `The partitions now hold about ${bytes(above)} above ${bytes(keptBytes)}.` }
   },
   async compaction(topic) {
     const { topics: [held] } = await usage({ topic, count: 0 })
-    return { text: `${held.records === null ? '' : `The topic has up to ${count(held.records, 'record')} (${bytes(held.bytes)}). `}Records without a key will be refused.` }
+    return { text: `${held.records === null ? '' : `The topic has up to ${count(held.records, 'record')} (${bytes(held.bytes)}). `}Records without a key will be rejected.` }
   },
   async remote_records(topic) {
     const { topics: [held] } = await usage({ topic, count: 0 })
-    return { text: held.remoteBytes === null ? '' : `It holds ${bytes(held.remoteBytes)} of this topic.` }
+    return { text: held.remoteBytes === null ? '' : `Remote storage holds ${bytes(held.remoteBytes)} of this topic.` }
   }
 }
 

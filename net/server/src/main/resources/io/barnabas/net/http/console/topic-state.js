@@ -23,7 +23,7 @@ export async function confirmOnTopic(topic, { run, ...texts }) {
   return confirmAction({
     ...texts,
     run: async () => {
-      if ((await describeTopic(topic)).topicId !== topicId) throw new Error(`Topic ${topic} was deleted and created again meanwhile. The new one was not changed.`)
+      if ((await describeTopic(topic)).topicId !== topicId) throw new Error(`Topic ${topic} was deleted and created again in the meantime. The new topic was not changed.`)
       return run()
     }
   })
@@ -45,7 +45,7 @@ export async function bounds(described, timeMs) {
     .map(timestamp => offsets({ topics: [described] }, [described], timestamp)))
   return described.partitions.map(({ partitionIndex: partition, leaderId: leader }) => {
     const id = `${described.name}-${partition}`
-    if (!starts.has(id) || !ends.has(id) || cuts && !cuts.has(id)) throw new Error(`The leader of partition ${partition} gives no answer.`)
+    if (!starts.has(id) || !ends.has(id) || cuts && !cuts.has(id)) throw new Error(`The leader of partition ${partition} is not responding.`)
     const [start, end] = [starts.get(id), ends.get(id)]
     return { partition, leader, start, end, cut: cuts && (cuts.get(id) < 0 ? end : Math.min(Math.max(start, cuts.get(id)), end)) }
   })
@@ -58,7 +58,7 @@ export async function bounds(described, timeMs) {
  */
 export async function readersOf(topic, cuts) {
   const { groups: all, silent } = await cluster().then(groups).catch(() => ({}))
-  if (!all) return html`<p>The groups that read it could not be listed.</p>`
+  if (!all) return html`<p>The groups that read this topic could not be listed.</p>`
   const byPartition = cuts && new Map(cuts.map(one => [one.partition, one]))
   const unread = position => {
     if (!cuts) return Math.max(0, position.lag ?? 0)
@@ -71,13 +71,13 @@ export async function readersOf(topic, cuts) {
     .map(group => ({ ...group, unread: sum(group.positions, unread) }))
     .sort((a, b) => b.unread - a.unread)
   const unknown = all.filter(group => group.failure && group.failure.status !== 403).length
-  const none = unknown === 0 && silent.length === 0 && 'No group that you may see has offsets on this topic.'
-  return html`<p>${readers.length === 0 ? none : `${count(readers.length, 'group reads', 'groups read')} it: `}
+  const none = unknown === 0 && silent.length === 0 && 'No group that you are permitted to see has offsets on this topic.'
+  return html`<p>${readers.length === 0 ? none : `${count(readers.length, 'group reads', 'groups read')} this topic: `}
     ${readers.slice(0, MOST_GROUPS).map((group, i) => html`${i > 0 && ', '}<b class="name">${group.name}</b>${
       group.unread > 0 && ` (has not read ${number(group.unread)} of these records)`}`)}
     ${readers.length > MOST_GROUPS && ' and more'}${readers.length > 0 && '.'}
     ${unknown > 0 && ` The offsets of ${count(unknown, 'group')} could not be read.`}
-    ${silent.length > 0 && ` The groups of node ${silent.join(', ')} are not known now.`}</p>`
+    ${silent.length > 0 && ` The groups coordinated by node ${silent.join(', ')} could not be listed.`}</p>`
 }
 
 /** Says which failures acknowledged records survive with a number of replicas. */

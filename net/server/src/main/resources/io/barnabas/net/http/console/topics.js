@@ -33,15 +33,15 @@ export function Topics() {
     <div class="card"><${Answer} state=${state} what="the topics">${({ topics, silent }) => {
       const rows = topics.filter(topic => topic.name.includes(wanted))
       if (ORDERS[order]) rows.sort((a, b) => b[order] - a[order])
-      return html`<${Silent} nodes=${silent} lacks="traffic that was served there" />
+      return html`<${Silent} nodes=${silent} lacks="some traffic" />
         <${Table} rows=${rows.slice(0, MOST_SHOWN)} id=${topic => topic.name}
-          empty=${wanted ? 'No topic has that in its name.' : 'There are no topics yet.'} columns=${[
+          empty=${wanted ? 'No topic matches the search.' : 'There are no topics yet.'} columns=${[
             { name: 'Name', show: topic => html`<a class="long" href=${`#/topics/${encodeURIComponent(topic.name)}`}>${topic.name}</a>` },
             { name: 'Partitions', right: true, show: topic => number(topic.partitions) },
             { name: 'Replicas', right: true, show: topic => topic.replicas },
             ...usageColumns(topic => topic),
             ...(tiered.size > 0 ? [{ name: 'Uploaded', right: true, show: topic => tiered.has(topic.name) ? size(topic.remoteBytes) : '–' }] : []),
-            { name: 'Condition', show: topic => condition(found, topic, tiered.get(topic.name)) }
+            { name: 'Status', show: topic => condition(found, topic, tiered.get(topic.name)) }
           ]} />
         ${rows.length > MOST_SHOWN && html`<p class="soft">${number(MOST_SHOWN)} of ${count(rows.length, 'topic')} are shown. Search for the others.</p>`}`
     }}</></div>
@@ -70,11 +70,11 @@ function Create({ most }) {
 }
 
 function condition(found, topic, remote) {
-  if (!found) return html`<span class="soft">not known</span>`
+  if (!found) return html`<span class="soft">unknown</span>`
   if (found.has(topic.name)) return found.get(topic.name)
   return remote && remote.troubled
-    ? html`<span class="warn-text">${count(remote.troubled, 'partition waits', 'partitions wait')} for the remote storage</span>`
-    : html`<span class="good-text">well</span>`
+    ? html`<span class="warn-text">${count(remote.troubled, 'partition is waiting', 'partitions are waiting')} for remote storage</span>`
+    : html`<span class="good-text">healthy</span>`
 }
 
 const VIEWS = new Map([
@@ -82,7 +82,7 @@ const VIEWS = new Map([
   ['settings', ['Settings', Settings]], ['manage', ['Manage', Manage]]])
 
 const Summary = ({ of }) => html`<p class="soft summary">${count(of.partitions, 'partition')} · ${count(of.replicas, 'replica')}
-  ${of.records !== null && ` · ${of.records > 0 ? `up to ${count(of.records, 'record')}` : 'no records'} · ${size(of.bytes)} a copy`} · ${size(of.diskBytes)} on all disks
+  ${of.records !== null && ` · ${of.records > 0 ? `up to ${count(of.records, 'record')}` : 'no records'} · ${size(of.bytes)} per replica`} · ${size(of.diskBytes)} on all disks
   ${of.remoteBytes > 0 && ` · ${size(of.remoteBytes)} uploaded`}</p>`
 
 export function Topic({ name, view = 'records', query }) {
@@ -93,7 +93,7 @@ export function Topic({ name, view = 'records', query }) {
   const { answer: verdict } = useVerdict()
   if (summary.error && summary.error.status < 500) {
     const error = summary.error.status === 404 ? { message: `There is no topic ${name}.` } : summary.error
-    return html`<h1>${name}</h1><${Failure} error=${error} /><p><a href="#/topics">To the topics</a></p>`
+    return html`<h1>${name}</h1><${Failure} error=${error} /><p><a href="#/topics">Go to the topics</a></p>`
   }
   return html`
     <h1>${name}</h1>

@@ -27,6 +27,6 @@ export const serversOf = listener => listener.addresses.slice(0, 3).map(({ host,
 export function doubt(listener, browser) {
   const near = nearnessOf(listener, browser)
   const [{ host }] = listener.addresses
-  if (near < 0) return `Nodes send the clients of this listener to ${host}, so it works only on the node's own machine. For others, set advertised.listeners.`
-  if (near < 2) return `You reach this page at ${browser}, but nodes send the clients of this listener to ${host}. Run the code where that host can be reached.`
+  if (near < 0) return `This listener advertises ${host}, so it works only on the node's own machine. For clients on other machines, set advertised.listeners.`
+  if (near < 2) return `You reach this page at ${browser}, but this listener advertises ${host}. Run the code on a machine that can reach that host.`
 }

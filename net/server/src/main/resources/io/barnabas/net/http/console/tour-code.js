@@ -62,7 +62,7 @@ function command(to) {
   const isOpen = to.protocol === 'PLAINTEXT'
   const at = isOpen ? `--bootstrap-server ${shell(to.servers.join())}` : '--client-config hello.properties'
   return {
-    note: 'The command comes with the node. Run this in the directory that you unpacked; the Debian package has it on the PATH already.',
+    note: 'The CLI is part of Barnabas. Run this line in the unpacked archive. The Debian package already puts the CLI on the PATH.',
     prepare: [install('export PATH="$PWD/bin:$PATH"'), ...isOpen ? [] : clientProperties(to)],
     create: [run(`barnabas topic create ${at} --partitions 1 --replication-factor ${replicas} ${operand(topic)}`)],
     write: [run(`echo 'Hello from the command line' | barnabas produce ${at} ${operand(topic)}`)],
@@ -83,7 +83,7 @@ ${body}
     }
 }`), run(`java -cp 'lib/*' ${name}.java`)]
   return {
-    note: 'Kafka\'s own client, for a JDK 17 or later. In a project, depend on org.apache.kafka:kafka-clients.',
+    note: 'The Apache Kafka Java client, for JDK 17 or later. In a project, depend on org.apache.kafka:kafka-clients.',
     prepare: [install(
       'mvn -q dependency:copy -DoutputDirectory=lib -Dartifact=org.apache.kafka:kafka-clients:4.4.0',
       'mvn -q dependency:copy -DoutputDirectory=lib -Dartifact=org.slf4j:slf4j-api:2.0.20'), ...clientProperties(to)],
@@ -111,7 +111,7 @@ function python(to) {
   const topic = text(to.topic)
   const program = (name, imports, body) => [file(`${name}.py`, imports, 'from cluster import settings', '', body), run(`python3 ${name}.py`)]
   return {
-    note: lines('Confluent\'s client.', librdkafkaNote(to)),
+    note: lines('The confluent-kafka client.', librdkafkaNote(to)),
     prepare: [install('python3 -m venv .venv && . .venv/bin/activate && pip install confluent-kafka'), file('cluster.py',
       to.mechanism && ['import os', ''],
       'settings = {',
@@ -130,7 +130,7 @@ record = None
 while record is None:
     record = consumer.poll(1)
 print(record.error() or record.value().decode())
-consumer.close()  # commits the position`)
+consumer.close()  # commits the offset`)
   }
 }
 
@@ -218,7 +218,7 @@ function go(to) {
   const topic = text(to.topic)
   const program = (name, imports, body) => [goFile(name, [SARAMA, ...imports], body), run(`go run ${name}.go cluster.go`)]
   return {
-    note: 'Sarama.',
+    note: 'The Sarama client.',
     prepare: [install(`go mod init hello && go get ${SARAMA}${SCRAM.includes(to.mechanism) ? ` ${GO_SCRAM}` : ''}`), goCluster(to)],
     create: program('create', [], `func main() {
 	admin, err := sarama.NewClusterAdmin(brokers, connect().Config())
@@ -259,7 +259,7 @@ function kcat(to) {
   return {
     note: lines('On macOS: brew install kcat.', librdkafkaNote(to)),
     prepare: [install('sudo apt-get install kcat')],
-    createNote: 'kcat has no command for this. Asking for a topic creates it, unless auto.create.topics.enable is off.',
+    createNote: 'kcat has no command to create a topic. Requesting its metadata creates it, unless auto.create.topics.enable is false.',
     create: [run(`${start}-L -t ${to.topic}`)],
     write: [run(`echo 'Hello from kcat' | ${start}-P -t ${to.topic}`)],
     read: [run(`${start}-G ${shell(to.group)} -X auto.offset.reset=earliest -c 1 ${operand(to.topic)}`)]

@@ -50,7 +50,7 @@ function Tour({ onClose }) {
   }
   return html`<section class="card tour" aria-labelledby="tour-title">
     <div class="tour-head"><h2 id="tour-title">Write and read your first record</h2>
-      ${onClose && html`<button onClick=${close} title="The link Tour at the top brings it back">Close the tour</button>`}</div>
+      ${onClose && html`<button onClick=${close} title="To open the tour again, use the Tour link at the top">Close the tour</button>`}</div>
     <${Answer} state=${state} what="the cluster's addresses">${answer => html`<${Guide} ...${answer} />`}</>
   </section>`
 }
@@ -98,20 +98,20 @@ function Guide({ user, listeners }) {
     <ol class="steps">
       <${Step} number="1" title="Get ready" note=${code.note} blocks=${code.prepare} isDone=${done.isCreated}>
         <${Security} listener=${listener} mechanism=${code.mechanism} /></>
-      <${Step} number="2" title="Make a topic" note=${code.createNote} blocks=${code.create} isDone=${done.isCreated}
-        result=${html`The topic ${topicLink} is among the <a href="#/topics">topics</a>.`} />
+      <${Step} number="2" title="Create a topic" note=${code.createNote} blocks=${code.create} isDone=${done.isCreated}
+        result=${html`The topic ${topicLink} is now in the <a href="#/topics">list of topics</a>.`} />
       <${Step} number="3" title="Write a record" blocks=${code.write} isDone=${done.isWritten}
         result=${html`Your record has arrived: see it in ${topicLink}.`} />
       <${Step} number="4" title="Read it in a group" blocks=${code.read} isDone=${done.isRead}
-        note="The cluster remembers how far a group has read: run it again, and it waits for the next record."
+        note="The cluster stores the group's offset. If you run the code again, it waits for the next record."
         result=${html`The group <a href=${`#/groups/${encodeURIComponent(group)}`}>${group}</a> has read it.
-          ${' '}Go on with <a href="manual/concepts.html">How it works</a>.`} />
+          ${' '}Next, read <a href="manual/start/concepts.html">How Barnabas works</a>.`} />
     </ol>
     <${Failure} error=${done.error} />`
 }
 
 function topicName(name) {
-  if (!/^(?!\.\.?$)[\w.-]{1,249}$/.test(name.trim())) throw new Error('Up to 249 of a-z, A-Z, 0-9, dot, dash and underscore.')
+  if (!/^(?!\.\.?$)[\w.-]{1,249}$/.test(name.trim())) throw new Error('A topic name has 1 to 249 characters: a-z, A-Z, 0-9, dot, dash and underscore.')
   return name.trim()
 }
 
@@ -122,13 +122,13 @@ function groupName(name) {
 
 /** What a secure listener needs that the code cannot hold. */
 function Security({ listener: { protocol, mechanisms }, mechanism }) {
-  const manual = html`<a href="manual/security.html">Security</a>`
+  const manual = html`<a href="manual/reference/security.html">Security</a>`
   return html`
-    ${protocol.endsWith('SSL') && html`<p class="soft">Copy the certificate of the cluster's authority into your directory as <code>ca.pem</code>.
-      ${' '}A cluster made with <code>--secure</code> has it in <code>tls/ca.pem</code>, beside a node's settings.</p>`}
-    ${protocol === 'SSL' && html`<p class="soft">If this listener asks for a client certificate, add yours to the code: ${manual}.</p>`}
-    ${protocol.startsWith('SASL') && !mechanism && html`<p class="warn-text">This listener does not take your password${
-      mechanisms.length ? `, only ${mechanisms.join(' or ')}` : ''}. Add that login to the code: ${manual}.</p>`}`
+    ${protocol.endsWith('SSL') && html`<p class="soft">Copy the cluster's CA certificate into your directory as <code>ca.pem</code>.
+      ${' '}A cluster created with <code>--secure</code> has it in <code>tls/ca.pem</code>, next to each node's settings file.</p>`}
+    ${protocol === 'SSL' && html`<p class="soft">If this listener asks for a client certificate, add yours to the code. See ${manual}.</p>`}
+    ${protocol.startsWith('SASL') && !mechanism && html`<p class="warn-text">This listener does not accept your password${
+      mechanisms.length ? `, only ${mechanisms.join(' or ')}` : ''}. Add the authentication settings to the code. See ${manual}.</p>`}`
 }
 
 /** The code of a step that is done stays, so that nothing moves while somebody reads it. */
@@ -137,7 +137,7 @@ const Step = ({ number, title, note, blocks, isDone, result, children }) => html
   ${note && html`<p class="soft">${note}</p>`}
   ${children}
   ${blocks.map(block => html`<${Block} ...${block} />`)}
-  ${result && html`<p class=${isDone ? 'long' : 'soft'} role="status">${isDone ? result : 'This step ticks itself off.'}</p>`}</li>`
+  ${result && html`<p class=${isDone ? 'long' : 'soft'} role="status">${isDone ? result : 'This step is marked as done automatically.'}</p>`}</li>`
 
 function Block({ file, code, label, isInstall }) {
   const caption = label || (file ? `Save as ${file}` : isInstall ? 'Install' : 'Run')

@@ -22,8 +22,8 @@ const Rate = ({ of, records }) => of > 0
 
 /** The columns that topics and partitions share. `of` returns the figures of a row, if they are known. */
 export const usageColumns = of => [
-  { name: 'Records, at most', right: true, show: row => number(of(row)?.records) },
-  { name: 'Size of a copy', right: true, show: row => size(of(row)?.bytes) },
+  { name: 'Records (at most)', right: true, show: row => number(of(row)?.records) },
+  { name: 'Size per replica', right: true, show: row => size(of(row)?.bytes) },
   { name: 'Written', right: true, show: row => of(row) ? html`<${Rate} of=${of(row).bytesIn} records=${of(row).recordsIn} />` : '–' },
   { name: 'Read', right: true, show: row => of(row) ? html`<${Rate} of=${of(row).bytesOut} records=${of(row).recordsOut} />` : '–' }
 ]
@@ -34,7 +34,7 @@ export function TrafficCharts({ report: { history, silent, nodes } }) {
   const later = nodes.filter(node => node.sinceMs > begin + TOGETHER_MS)
   const chart = (title, written, read, show) => html`<div role="group" aria-label=${title}><h3>${title}</h3><${Chart} at=${history.at} series=${[
     { name: 'written', values: written, show }, { name: 'read', values: read, show }]} /></div>`
-  return html`<${Silent} nodes=${silent} lacks="traffic that was served there" />
+  return html`<${Silent} nodes=${silent} lacks="some traffic" />
     <div class="charts">
       ${chart('Bytes per second', history.bytesIn, history.bytesOut, byteRate)}
       ${chart('Records per second', history.recordsIn, history.recordsOut, recordRate)}
@@ -52,7 +52,7 @@ export function TopicTraffic({ topic, query: { partition = '' }, at }) {
 
 function LastHour({ topic, partition }) {
   const state = useAnswer(() => usage(partition === '' ? { topic, count: 0 } : { topic, partition, first: partition, count: 1 }), [], 5000)
-  return html`<div class="card"><h2>${partition === '' ? 'All partitions' : `Partition ${partition}`}, in the last hour</h2>
+  return html`<div class="card"><h2>${partition === '' ? 'All partitions' : `Partition ${partition}`} in the last hour</h2>
     <${Answer} state=${state} what="the traffic">${report => {
       const now = report.partitions[0] || report.topics[0]
       return html`<p>Now written: <${Rate} of=${now.bytesIn} records=${now.recordsIn} /> · read: <${Rate} of=${now.bytesOut} records=${now.recordsOut} /></p>

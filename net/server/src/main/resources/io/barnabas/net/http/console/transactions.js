@@ -21,8 +21,8 @@ const placesOf = one => one.topics.map(topic => `${topic.topic}: ${topic.partiti
 /** Taking the id over ends what its producer had begun. */
 const abort = one => confirmAction({
   title: `Abort the transaction of ${one.transactionalId}?`,
-  loses: `Its records are never committed, in ${placesOf(one)}. The producer is fenced and has to restart; ` +
-    'if it has begun another transaction meanwhile, that one is aborted.',
+  loses: `The transaction's records in ${placesOf(one)} will never be committed. The producer is fenced and must restart. ` +
+    'If the producer has started another transaction in the meantime, that transaction is aborted.',
   words: ['transaction', 'abort', ...operands(one.transactionalId)],
   label: 'Abort the transaction',
   typed: one.transactionalId,
@@ -36,12 +36,12 @@ export function Transactions() {
   const state = useAnswer(look, [turn], 3000)
   return html`<h1>Transactions</h1>
     <div class="card"><${Answer} state=${state} what="the transactions' coordinators">${({ transactions, silent }) => html`
-      <${Silent} nodes=${silent} lacks="transactions" />
+      <${Silent} nodes=${silent} lacks="some transactions" />
       <${Table} empty="No producer has a transactional id." rows=${transactions} id=${one => one.transactionalId} columns=${[
         { name: 'Transactional id', show: one => html`<span class="name long">${one.transactionalId}</span>` },
         { name: 'State', show: one => one.transactionState },
         { name: 'Open for', right: true, show: one => isOpen(one) ? `${number(Math.round((Date.now() - one.transactionStartTimeMs) / 1000))} s` : '–' },
-        { name: 'Has written to', show: one => placesOf(one) || '–' },
+        { name: 'Partitions', show: one => placesOf(one) || '–' },
         { name: '', show: one => isOpen(one) && html`<button class="danger" aria-label=${`Abort ${one.transactionalId}`}
           onClick=${() => abort(one).then(() => setTurn(turn + 1))}>Abort</button>` }
       ]} />`}</></div>

@@ -18,7 +18,7 @@ const base64 = bytes => btoa(String.fromCharCode(...new Uint8Array(bytes)))
 
 /** Sets a password for every mechanism. As Kafka's clients do, it sends the salted password (RFC 5802) and never the password. */
 async function setPassword(name, password) {
-  if (!crypto.subtle) throw new Error('The browser hashes passwords only on pages of https or localhost. Use the command.')
+  if (!crypto.subtle) throw new Error('The browser can hash passwords only over HTTPS or on localhost. Use the CLI command instead.')
   const key = await crypto.subtle.importKey('raw', new TextEncoder().encode(password), 'PBKDF2', false, ['deriveBits'])
   const upsertions = await Promise.all(Object.entries(HASHES).map(async ([mechanism, [hash, bits]]) => {
     const salt = crypto.getRandomValues(new Uint8Array(24))
@@ -30,9 +30,9 @@ async function setPassword(name, password) {
 
 async function add(name, password) {
   if (!/^[!-~]([ -~]*[!-~])?$/.test(name) || name === '*') {
-    throw new Error('A name has only printable ASCII characters, does not begin or end with a space, and is not *.')
+    throw new Error('A user name must consist of printable ASCII characters, must not start or end with a space, and must not be *.')
   }
-  if ((await users()).some(one => one.user === name)) throw new Error(`There is a user ${name} already.`)
+  if ((await users()).some(one => one.user === name)) throw new Error(`User ${name} already exists.`)
   await setPassword(name, password)
 }
 
@@ -40,7 +40,7 @@ const changePassword = async (name, password) => confirmAction({
   title: `Change the password of ${name}?`,
   loses: html`${name === await self() && html`<p><b>This is your own password.</b> The browser will ask you to log in again,
     and files such as client.properties need the new one.</p>`}
-    <p>The old password stops working. Open connections stay; clients need the new one at their next login.</p>`,
+    <p>The old password stops working. Existing connections stay open. Clients need the new password when they next authenticate.</p>`,
   words: ['user', 'passwd', ...operands(name)],
   label: 'Change the password',
   run: () => setPassword(name, password)
@@ -53,9 +53,9 @@ async function remove({ user: name, credentialInfos }, rules) {
   return confirmAction({
     title: `Delete user ${name}?`,
     loses: isSelf
-      ? html`<p><b>You lock yourself out:</b> you are logged in as this user, and only another administrator can create it again.</p>
-        ${own > 0 && html`<p>The console cannot act once your login is gone, so it leaves your ${count(own, 'ACL')}, which the command would delete too.</p>`}`
-      : `The user loses the password${own > 0 ? ` and ${count(own, 'ACL')},` : ''} and can no longer log in.`,
+      ? html`<p><b>You will lock yourself out:</b> you are logged in as this user, and only another administrator can create it again.</p>
+        ${own > 0 && html`<p>The console cannot delete your ${count(own, 'ACL')} after your user is deleted. The CLI command deletes both.</p>`}`
+      : `The user loses the password${own > 0 ? ` and ${count(own, 'ACL')},` : ''} and can no longer authenticate.`,
     words: ['user', 'remove', ...operands(name)],
     label: 'Delete the user',
     typed: name,
@@ -80,7 +80,7 @@ function UserForm({ user, close }) {
   }
   return html`<${Form} label=${user ? 'Set the password' : 'Add the user'} close=${close} submit=${submit}
     words=${user ? ['user', 'passwd', ...operands(user)] : draft.name && ['user', 'add', ...operands(userWord(draft.name))]}
-    help=${`${user ? `For ${user}.` : 'A new user may do nothing until an ACL allows it.'} The command generates a password and prints it once.`}>
+    help=${`${user ? `For ${user}.` : 'A new user has no permissions until you add an ACL.'} The CLI command generates a password and prints it once.`}>
     ${!user && html`<${Field} label="Name" required autocomplete="off" onType=${type('name')} />`}
     <${Field} label="New password" type="password" required autocomplete="new-password" onType=${type('password')} />
     <${Field} label="Repeat the password" type="password" required autocomplete="new-password" onType=${type('repeated')} /></>`
@@ -91,10 +91,10 @@ function Logins({ state, refresh }) {
   const close = () => { setForm(undefined); refresh() }
   const ask = user => () => accessRules().then(({ rules }) => remove(user, rules))
     .catch(error => confirmAction({ title: `Delete user ${user.user}?`, refusal: error.message })).then(refresh)
-  return html`<section class="card" aria-label="Logins"><h2>Who can log in</h2><${Answer} state=${state} what="the users">${all => html`
+  return html`<section class="card" aria-label="Users with a password"><h2>Users with a password</h2><${Answer} state=${state} what="the users">${all => html`
     <${Paged} what="users" empty="No user has a password." rows=${all} text=${one => one.user} id=${one => one.user} columns=${[
       { name: 'User', show: one => html`<span class="name long">${one.user}</span>` },
-      { name: 'By', show: one => one.credentialInfos.map(({ mechanism }) => `SCRAM-${HASHES[mechanism][0]}`).join(', ') },
+      { name: 'Mechanisms', show: one => one.credentialInfos.map(({ mechanism }) => `SCRAM-${HASHES[mechanism][0]}`).join(', ') },
       { name: '', right: true, show: one => html`<div class="actions">
         <button aria-label=${`Change password of ${one.user}`} onClick=${() => setForm({ user: one.user })}>Change password</button>
         <button class="danger" aria-label=${`Delete user ${one.user}`} onClick=${ask(one)}>Delete</button></div>` }
@@ -108,8 +108,9 @@ export function Users() {
   const refresh = () => setTurn(before => before + 1)
   const [logins, access, limits] = [users, accessRules, quotas].map(question => useAnswer(question, [turn], 10000))
   return html`<h1>Users</h1>
-    ${access.answer && access.answer.isOpen && html`<div class="state warn"><div>Every client that reaches this cluster may do everything.${' '}
-      <span class="help">barnabas quorum format --secure makes a new cluster where users log in: <a href="manual/security.html">Security</a></span></div></div>`}
+    ${access.answer && access.answer.isOpen && html`<div class="state warn"><div>ACLs are not enforced, so every client has full access.${' '}
+      <span class="help">See <a href="manual/operate/secure-a-cluster.html">Set up a secure cluster</a> for a new cluster,
+        ${' '}or <a href="manual/operate/secure-an-existing-cluster.html">Secure an existing cluster</a> for this one.</span></div></div>`}
     <${Logins} state=${logins} refresh=${refresh} />
     <${Acls} state=${access} refresh=${refresh} />
     <${Quotas} state=${limits} refresh=${refresh} />

@@ -18,7 +18,7 @@ const Lines = ({ findings }) => findings.map(one => html`
 export function Summary({ verdict }) {
   const findings = verdict.findings.filter(one => one.severity !== 'ok')
   return html`<div class=${`state ${STYLES[verdict.status]}`} role="status">
-    <div>${findings.length ? html`<${Lines} findings=${findings} />` : 'All is well: every partition has its leader and all its copies.'}</div>
+    <div>${findings.length ? html`<${Lines} findings=${findings} />` : 'All is well: every partition has a leader and all replicas in sync.'}</div>
   </div>`
 }
 
