@@ -87,7 +87,7 @@ fit_heap() {
   [[ $limit =~ ^[0-9]{1,10}$ ]] && limit=$((limit >> 20)) && [ "$limit" -lt 1024 ] || return 0
   REPLY=$((limit < 384 ? 128 : limit / 3))
   java+=" -Xmx${REPLY}m"
-  say "the container may use $limit MB, so the heap has $REPLY MB; a node under load needs 512 MB or more"
+  say "the container's memory limit is $limit MB, so the heap is $REPLY MB; a node under load needs at least 512 MB"
 }
 
 # Whether a variable or a mounted server.properties lists several voters. Only the speed of the node depends on the answer.

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: barnabas
-description: A cluster of Barnabas, a log that speaks Kafka's protocol
+description: A cluster of Barnabas, a Kafka-compatible distributed log
 type: application
 # Both are the revision of pom.xml.
 version: 0.2.0

@@ -1,7 +1,7 @@
 {{- define "barnabas.name" -}}
 {{- $name := .Values.fullnameOverride | default (ternary .Release.Name (print .Release.Name "-barnabas") (contains "barnabas" .Release.Name)) -}}
 {{- if not (regexMatch "^[a-z][a-z0-9-]{0,47}$" $name) -}}
-{{- fail (printf "%s cannot name Services and pods, which takes a letter and up to 47 letters, digits and '-': set fullnameOverride" $name) -}}
+{{- fail (printf "%s is not a valid name for Services and pods; expected a letter followed by up to 47 letters, digits and '-': set fullnameOverride" $name) -}}
 {{- end -}}
 {{- $name -}}
 {{- end }}
@@ -68,11 +68,11 @@ labels:
 {{- define "barnabas.servesOutside" -}}
 {{- with .Values.external -}}
 {{- if and .host .hosts -}}
-{{- fail "set one of external.host and external.hosts" -}}
+{{- fail "set only one of external.host and external.hosts" -}}
 {{- else if and (eq .type "None") (or .host .hosts) -}}
 {{- fail "external.host and external.hosts need external.type NodePort or LoadBalancer" -}}
 {{- else if and (eq .type "LoadBalancer") .host (not (contains "{node}" .host)) (gt (int $.Values.replicas) 1) -}}
-{{- fail "each node has a load balancer of its own, so external.host needs {node}, as in kafka-{node}.example.com" -}}
+{{- fail "each node has its own load balancer, so external.host needs {node}, as in kafka-{node}.example.com" -}}
 {{- else if or (eq .type "NodePort") .host .hosts -}}
 true
 {{- end -}}

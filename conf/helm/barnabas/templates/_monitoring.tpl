@@ -7,5 +7,5 @@
 
 {{/* A file of conf/monitoring, to which the chart has a link; takes the root and the file's name. */}}
 {{- define "barnabas.monitoringFile" -}}
-{{- (first .).Files.Get (print "monitoring/" (last .)) | required (printf "the chart lacks monitoring/%s: copy it with 'cp -rL' or 'helm package'" (last .)) -}}
+{{- (first .).Files.Get (print "monitoring/" (last .)) | required (printf "monitoring/%s is missing from the chart; copy the chart with 'cp -rL' or 'helm package'" (last .)) -}}
 {{- end }}

@@ -41,10 +41,10 @@ cluster by quorum.voters, and node 0 would found a second cluster if that named 
 {{- $fixed := list "node.id" "broker.id" "quorum.voters" "controller.quorum.voters" "listeners" "advertised.listeners" "listener.security.protocol.map" "raft.listener" "partition.raft.listener" "http.listener" "http.allowed.hosts" "schema.registry.listener" "log.dir" "log.dirs" "metadata.log.dir" "insecure.listeners" -}}
 {{- range $key, $value := .Values.settings }}
 {{- if or (has $key $fixed) (hasPrefix "raft.ssl." $key) }}
-{{- fail (printf "settings has %s, which the chart sets by its other values" $key) }}
+{{- fail (printf "settings has %s, which the chart derives from its other values; remove it" $key) }}
 {{- end }}
 {{- if and (has $key (list "ssl.client.auth" "listener.name.internal.ssl.client.auth")) (eq (toString $value) "required") }}
-{{- fail (printf "settings has %s=required, but the probes show no certificate: set listener.name.external.ssl.client.auth" $key) }}
+{{- fail (printf "settings has %s=required, but the probes present no client certificate; set listener.name.external.ssl.client.auth instead" $key) }}
 {{- end }}
 {{- /* YAML's numbers are floats, which would be printed as 6.048e+08. */}}
 {{- $text := ternary (toString $value) (toJson $value) (kindIs "string" $value) }}

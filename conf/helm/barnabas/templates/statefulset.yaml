@@ -6,7 +6,7 @@
 {{- $resources := .Values.resources | default dict }}
 {{- $hasLimit := ($resources.limits | default dict).memory }}
 {{- if not (or .Values.heap $hasLimit ($resources.requests | default dict).memory) }}
-{{- fail "set heap, or the memory in resources of which it is a third" }}
+{{- fail "set heap, or set the memory in resources; the heap defaults to a third of that memory" }}
 {{- end }}
 {{- $apart := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" $selector) }}
 {{- $antiAffinity := dict "requiredDuringSchedulingIgnoredDuringExecution" (list $apart) }}

@@ -84,7 +84,7 @@ class ContainerScriptsTest {
                 .as("Kafka's tool does not ask on a terminal")
                 .startsWith("topic delete t --yes");
         assertThat(translated("kafka-acls.sh --list")).contains("'barnabas acl --help'");
-        assertThat(translated("kafka-topics --zookeeper z:2181 --list")).contains("write --bootstrap-server");
+        assertThat(translated("kafka-topics --zookeeper z:2181 --list")).contains("use --bootstrap-server");
         assertThat(translated("kafka-topics --list --topic")).contains("--topic needs a value");
     }
 

@@ -361,7 +361,7 @@ class HelmChartTest {
             external: {host: k.example}                        | need external.type
             external: {type: LoadBalancer, host: k.example}    | needs {node}
             settings: {node.id: 7}                             | settings has node.id
-            settings: {ssl.client.auth: required}              | probes show no certificate
+            settings: {ssl.client.auth: required}              | probes present no client certificate
             settings: {log: {flush: sync}}                     | settings
             """)
     void nonsenseIsRefused(String values, String named) {
