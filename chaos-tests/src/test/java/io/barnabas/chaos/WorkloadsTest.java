@@ -67,21 +67,21 @@ class WorkloadsTest {
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            produce     | 400 | ListOffsets Poll Send | nothing acknowledged by all is lost
-            pairs       | 100 | ListOffsets Poll Send | nothing acknowledged by all is lost
-            leader-acks | 200 | ListOffsets Poll Send | what a leader acknowledged is lost with the leader only
-            compacted   | 200 | ListOffsets Poll Send | nothing acknowledged by all is lost
-            idle        | 3000 | Poll Send | nothing acknowledged by all is lost
-            trimmed     | 300 | ListOffsets Poll Send | ListOffsets answers right
+            produce     | 400 | ListOffsets Poll Send | no record acknowledged with acks=all is lost
+            pairs       | 100 | ListOffsets Poll Send | no record acknowledged with acks=all is lost
+            leader-acks | 200 | ListOffsets Poll Send | a record acknowledged by the leader alone is lost only with that leader
+            compacted   | 200 | ListOffsets Poll Send | no record acknowledged with acks=all is lost
+            idle        | 3000 | Poll Send | no record acknowledged with acks=all is lost
+            trimmed     | 300 | ListOffsets Poll Send | ListOffsets returns correct offsets
             registers   | 150 | RegisterRead RegisterWrite | a register returns what was last written
             groups      | 400 | Commit Committed Poll Send | a committed offset never moves back
-            queues      | 200 | Finish Poll Send Take | a queue gives out each record until it is done
+            queues      | 200 | Finish Poll Send Take | a queue delivers each record until it is acknowledged
             transfers   | 300 | EndTransaction Poll PollCommitted Send | a transaction is read whole or not at all
-            copies      | 900 | Commit Committed EndTransaction Poll PollCommitted Send | what transactions consume counts once
+            copies      | 900 | Commit Committed EndTransaction Poll PollCommitted Send | records consumed in transactions are processed exactly once
             delayed     | 300 | Cancel Receive Schedule | a scheduled record is delivered once, unless it is cancelled
-            topics      | 15  | CreateTopic DeleteTopic Describe SetConfig | metadata is as it was last changed
-            keyed       | 1000 | ListOffsets Poll Send | nothing acknowledged by all is lost
-            sparse      | 4   | ListOffsets Poll Send | nothing acknowledged by all is lost
+            topics      | 15  | CreateTopic DeleteTopic Describe SetConfig | metadata reflects the last change
+            keyed       | 1000 | ListOffsets Poll Send | no record acknowledged with acks=all is lost
+            sparse      | 4   | ListOffsets Poll Send | no record acknowledged with acks=all is lost
             """)
     void aWorkloadKeepsEveryPromiseWithoutFaults(String name, int acknowledgements, String calls, String tried)
             throws Exception {

@@ -27,7 +27,7 @@ record CompactionBomb() implements Attack {
 
     @Override
     public String does() {
-        return "a batch of 27 KB that unpacks to 900 MB lies in a topic, which is compacted then";
+        return "a topic is compacted while it contains a batch of 27 KB that decompresses to 900 MB";
     }
 
     @Override

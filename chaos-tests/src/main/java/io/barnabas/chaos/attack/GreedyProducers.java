@@ -48,7 +48,7 @@ record GreedyProducers() implements Attack {
                 long end = target.endOf(TOPIC, i);
                 if (ends.get(i) > end) {
                     return new Effect(
-                            "partition " + i + " ends at offset " + end + ", acknowledged were records up to "
+                            "partition " + i + " ends at offset " + end + ", but records were acknowledged up to "
                                     + ends.get(i),
                             true);
                 }

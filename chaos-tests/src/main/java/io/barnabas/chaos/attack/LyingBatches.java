@@ -26,7 +26,7 @@ record LyingBatches() implements Attack {
 
     @Override
     public String does() {
-        return "batches with wrong counts, lengths, deltas and timestamps arrive, and a consumer reads what was taken";
+        return "batches with wrong counts, lengths, deltas and timestamps arrive, and a consumer reads the accepted ones";
     }
 
     @Override
@@ -52,7 +52,7 @@ record LyingBatches() implements Attack {
             Passage.through(target.bootstrap(), new TopicPartition(topic.getKey(), 0), lies)
                     .forEach(lie -> obstacles.add(topic.getKey() + ": " + lie));
         }
-        String told = taken + " of " + sent + " were taken";
+        String told = taken + " of " + sent + " were accepted";
         return obstacles.isEmpty()
                 ? Effect.seen(told + ", and a consumer reads past them")
                 : new Effect(told + ", and a consumer does not get past " + String.join("; ", obstacles), true);

@@ -31,7 +31,7 @@ record RaftAnnouncements() implements Attack {
                 });
             }
             Pause.of(target.pressure());
-            return Effect.seen(crowd.done() + " connections were let in");
+            return Effect.seen(crowd.done() + " connections were accepted");
         }
     }
 }

@@ -42,7 +42,7 @@ record RaftHeartbeats() implements Attack {
                 });
             }
             crowd.await(target.pressure());
-            return Effect.seen(crowd.done() + " of " + ports.size() + " ports took them all");
+            return Effect.seen(crowd.done() + " of " + ports.size() + " ports accepted all heartbeats");
         }
     }
 

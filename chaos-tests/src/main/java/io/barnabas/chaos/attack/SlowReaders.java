@@ -33,7 +33,7 @@ record SlowReaders() implements Attack {
 
     @Override
     public String does() {
-        return "100 connections fetch 30 MB five times, 100 describe 1,000 topics five times, and none reads an answer";
+        return "100 connections fetch 30 MB five times, 100 describe 1,000 topics five times, and none reads a response";
     }
 
     @Override
@@ -51,7 +51,7 @@ record SlowReaders() implements Attack {
             crowd.add(CONNECTIONS, target.kafka(leader), wire -> wire.repeat(fetch(), REQUESTS));
             crowd.add(CONNECTIONS, target.kafka(leader), wire -> wire.repeat(describe(), REQUESTS));
             Pause.of(target.pressure());
-            return Effect.seen(crowd.done() - 1 + " of " + 2 * CONNECTIONS + " could ask");
+            return Effect.seen(crowd.done() - 1 + " of " + 2 * CONNECTIONS + " sent their requests");
         }
     }
 

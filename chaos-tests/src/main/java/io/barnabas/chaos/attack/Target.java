@@ -110,7 +110,7 @@ public final class Target {
         List<Integer> leaders = leaders(name);
         while (leaders.size() < partitions) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IOException("only " + leaders.size() + " partitions of " + name + " are led");
+                throw new IOException("only " + leaders.size() + " partitions of " + name + " have a leader");
             }
             LockSupport.parkNanos(POLL_INTERVAL_NS);
             leaders = leaders(name);
@@ -174,9 +174,9 @@ public final class Target {
         try {
             return answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw new IOException("the cluster refuses: " + e.getCause(), e.getCause());
+            throw new IOException("the cluster rejected the request: " + e.getCause(), e.getCause());
         } catch (TimeoutException e) {
-            throw new IOException("the cluster does not answer within " + TIMEOUT.toSeconds() + " s", e);
+            throw new IOException("the cluster did not respond within " + TIMEOUT.toSeconds() + " s", e);
         }
     }
 }

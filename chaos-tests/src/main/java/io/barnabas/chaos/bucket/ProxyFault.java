@@ -4,8 +4,8 @@ package io.barnabas.chaos.bucket;
 public enum ProxyFault {
     UNAVAILABLE("answered with 503"),
     HANG("hung"),
-    CUT_REQUEST("cut off on the way up"),
-    CUT_RESPONSE("cut off on the way down"),
+    CUT_REQUEST("cut off during the request"),
+    CUT_RESPONSE("cut off during the response"),
     LOST_RESPONSE("lost their response"),
     REPEAT("repeated at once"),
     LATE_REPEAT("repeated seconds later"),

@@ -83,7 +83,7 @@ public final class S3Server implements AutoCloseable {
         while (!server.createBucket()) {
             if (!server.process.isAlive() || System.nanoTime() - deadline > 0) {
                 server.close();
-                throw new IllegalStateException("SeaweedFS does not start; see " + log);
+                throw new IllegalStateException("SeaweedFS did not start; see " + log);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
         }
@@ -101,7 +101,7 @@ public final class S3Server implements AutoCloseable {
                 .map(Path::toAbsolutePath)
                 .orElseThrow(() -> new IllegalStateException("the scenario 'bucket' needs SeaweedFS 4.18 or later, but "
                         + (named.isEmpty()
-                                ? "'weed' is not on the PATH and " + VARIABLE + " does not name it"
+                                ? "'weed' is not on the PATH and " + VARIABLE + " is not set"
                                 : VARIABLE + "=" + named + " is not a program")));
     }
 

@@ -133,7 +133,7 @@ final class BlockDisk extends NodeDisk {
         long deadline = System.nanoTime() + RELEASE_NS;
         while (!released.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new HostCommandException("somebody still uses " + directory());
+                throw new HostCommandException("a process still uses " + directory());
             }
             LockSupport.parkNanos(POLL_NS);
         }

@@ -150,7 +150,7 @@ public final class ChaosNode {
     /** Fills the node's disk completely. */
     public void fillDisk() {
         logBytesAtFill = log().toFile().length();
-        disk.orElseThrow(() -> new IllegalStateException("node " + id + " has no disk of its own"))
+        disk.orElseThrow(() -> new IllegalStateException("node " + id + " has no dedicated disk"))
                 .fill();
     }
 

@@ -50,7 +50,7 @@ public final class ClusterPair implements AutoCloseable {
         }
         if (first().network() instanceof Namespaces near && second().network() instanceof Namespaces far) {
             line.orElseThrow().connect(near, far);
-            description = "each node in a network namespace of its own, and a line with a delay of " + delay.toMillis()
+            description = "each node in its own network namespace, and a delay of " + delay.toMillis()
                     + " ms in each direction between the clusters";
         } else {
             line.ifPresent(DelayLine::close);

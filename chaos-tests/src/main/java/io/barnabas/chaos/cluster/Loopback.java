@@ -27,7 +27,7 @@ final class Loopback implements Network {
 
     @Override
     public String description() {
-        return "all nodes on 127.0.0.1, so no faults of links (" + why + ")";
+        return "all nodes on 127.0.0.1, so no network faults (" + why + ")";
     }
 
     @Override

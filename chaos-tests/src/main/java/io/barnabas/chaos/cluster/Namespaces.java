@@ -118,7 +118,7 @@ final class Namespaces implements Network {
 
     @Override
     public String description() {
-        return "each node in a network namespace of its own, " + subnet + ".0/24";
+        return "each node in its own network namespace, " + subnet + ".0/24";
     }
 
     @Override

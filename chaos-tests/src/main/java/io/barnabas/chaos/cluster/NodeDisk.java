@@ -36,7 +36,7 @@ abstract sealed class NodeDisk implements AutoCloseable permits MemoryDisk, Bloc
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot make " + directory, e);
+            throw new UncheckedIOException("cannot create " + directory, e);
         }
     }
 

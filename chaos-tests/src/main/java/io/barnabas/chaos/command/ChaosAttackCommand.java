@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "attack",
         description = {
-            "Start three nodes on 127.0.0.1, attack them as broken, greedy and hostile clients do, one attack "
-                    + "after the other, and show what a steady producer and its consumer felt of it.",
-            "Exit code 1 when a node ended, a promise was broken, or somebody waited for longer than the limit."
+            "Start three nodes on 127.0.0.1, run the attacks of broken, greedy and hostile clients against "
+                    + "them one at a time, and show the effect on a steady producer and its consumer.",
+            "The exit code is 1 if a node exited, a guarantee was violated, or a client waited longer than the limit."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -52,7 +52,7 @@ public final class ChaosAttackCommand implements ChaosSubcommand {
     @Option(names = "--only", paramLabel = "NAME", split = ",", description = "Attacks to run (default: all).")
     private List<String> only = new ArrayList<>();
 
-    @Option(names = "--list", description = "Tell what attacks there are, and run none.")
+    @Option(names = "--list", description = "List the attacks without running them.")
     private boolean list;
 
     @Option(
@@ -60,7 +60,7 @@ public final class ChaosAttackCommand implements ChaosSubcommand {
             paramLabel = "TIME",
             defaultValue = "1s",
             converter = Durations.Converter.class,
-            description = "How long nobody may wait, such as 2s (default: ${DEFAULT-VALUE}).")
+            description = "The longest time that a client may wait, such as 2s (default: ${DEFAULT-VALUE}).")
     private Duration limit;
 
     @Option(
@@ -68,13 +68,13 @@ public final class ChaosAttackCommand implements ChaosSubcommand {
             paramLabel = "TIME",
             defaultValue = "10s",
             converter = Durations.Converter.class,
-            description = "How long an attack goes on that has no end of its own (default: ${DEFAULT-VALUE}).")
+            description = "How long each continuous attack runs (default: ${DEFAULT-VALUE}).")
     private Duration pressure;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "For the journal and the nodes' logs (default: chaos-runs/attack-PID).")
+            description = "The directory for the journal and the nodes' logs (default: chaos-runs/attack-PID).")
     private @Nullable Path directory;
 
     @Override
@@ -140,7 +140,8 @@ public final class ChaosAttackCommand implements ChaosSubcommand {
         List<String> names = Attack.all().stream().map(Attack::name).toList();
         only.stream().filter(Predicate.not(names::contains)).findFirst().ifPresent(name -> {
             throw new ParameterException(
-                    spec.commandLine(), "there is no attack '" + name + "', only " + String.join(", ", names));
+                    spec.commandLine(),
+                    "'" + name + "' is not a valid attack; expected one of " + String.join(", ", names));
         });
         return Attack.all().stream()
                 .filter(attack -> only.isEmpty() || only.contains(attack.name()))
@@ -149,8 +150,8 @@ public final class ChaosAttackCommand implements ChaosSubcommand {
 
     private void print(PrintWriter out, List<AttackRun.Harm> harms) {
         out.println(
-                "Longest waits in milliseconds: of the producer for an acknowledgement, of the consumer for the next");
-        out.println("record, of a new client for its first answer. Limit: " + limit.toMillis());
+                "Longest waits in milliseconds: the producer's for an acknowledgement, the consumer's for the next");
+        out.println("record, and a new client's for its first response. Limit: " + limit.toMillis());
         out.println();
         out.println("| attack | nodes ended | producer | consumer | new client | |");
         out.println("|---|---|---|---|---|---|");

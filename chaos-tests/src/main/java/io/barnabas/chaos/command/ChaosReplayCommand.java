@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 /** Checks the journal of a run again. */
 @Command(
         name = "replay",
-        description = "Check the journal of a run again. Exit code 1 when a promise was broken.",
+        description = "Check the journal of a run again. The exit code is 1 if a guarantee was violated.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas chaos replay --journal chaos-runs/storm-42/journal.jsonl"})
 public final class ChaosReplayCommand implements ChaosSubcommand {
@@ -32,10 +32,10 @@ public final class ChaosReplayCommand implements ChaosSubcommand {
     @Mixin
     private Output output;
 
-    @Option(names = "--journal", paramLabel = "FILE", required = true, description = "What a run has written.")
+    @Option(names = "--journal", paramLabel = "FILE", required = true, description = "The journal file of the run.")
     private Path journal;
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Writes a page about the run, too.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Also write an HTML report to this file.")
     private @Nullable Path page;
 
     @Override
@@ -47,7 +47,7 @@ public final class ChaosReplayCommand implements ChaosSubcommand {
         try {
             report = ChaosRun.examine(Journal.of(journal));
         } catch (IllegalArgumentException e) {
-            throw new CommandFailedException(journal + " is no journal of a run: " + e.getMessage(), e);
+            throw new CommandFailedException(journal + " is not a valid journal of a chaos run: " + e.getMessage(), e);
         }
         PrintWriter out = output.messages();
         VerdictText.print(out, report);

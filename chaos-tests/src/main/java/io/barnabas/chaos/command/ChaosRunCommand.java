@@ -27,9 +27,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         description = {
-            "Start a cluster on this machine, let faults befall it under load, and check every promise.",
-            "As root, or where user namespaces are allowed, each node has a network of its own, so that links can be cut"
-                    + " too. Exit code 1 when a promise was broken or the cluster did not come back."
+            "Start a cluster on this machine, inject faults under load, and check that its guarantees hold.",
+            "As root, or where user namespaces are allowed, each node has its own network, so links can be cut"
+                    + " too. The exit code is 1 if a guarantee was violated or the cluster did not recover."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -62,9 +62,9 @@ public final class ChaosRunCommand implements ChaosSubcommand {
             defaultValue = "all",
             converter = ScenarioChoice.Converter.class,
             description = {
-                "Scenarios that share the duration, or all but rolling-replacement, replace-disks, lose-files, upgrade,"
-                        + " balance, bucket, delayed and kill-to-the-last (default: ${DEFAULT-VALUE}). Scenarios that are named beside all get their time first."
-                        + " 'barnabas chaos list' shows them."
+                "The scenarios to run, which share the duration. 'all' selects every scenario except rolling-replacement, replace-disks, lose-files, upgrade,"
+                        + " balance, bucket, delayed and kill-to-the-last (default: ${DEFAULT-VALUE}). Scenarios listed in addition to 'all' get their time first."
+                        + " 'barnabas chaos list' lists the scenarios."
             })
     private ScenarioChoice scenario;
 
@@ -73,47 +73,53 @@ public final class ChaosRunCommand implements ChaosSubcommand {
             paramLabel = "TIME",
             defaultValue = "10m",
             converter = Durations.Converter.class,
-            description = "For how long, such as 90s or 10m (default: ${DEFAULT-VALUE}).")
+            description = "The duration of the run, such as 90s or 10m (default: ${DEFAULT-VALUE}).")
     private Duration duration;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Repeats the plan of that seed (default: a new one).")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "Repeat the fault plan of this seed (default: a random seed).")
     private @Nullable Long seed;
 
     @Option(
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "3",
-            description = "3 or 5 (default: ${DEFAULT-VALUE}).")
+            description = "The number of nodes: 3 or 5 (default: ${DEFAULT-VALUE}).")
     private int nodes;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "For the journal and the nodes' logs (default: chaos-runs/SCENARIO-SEED).")
+            description = "The directory for the journal and the nodes' logs (default: chaos-runs/SCENARIO-SEED).")
     private @Nullable Path directory;
 
     @Option(
             names = "--node-config",
             paramLabel = "KEY=VALUE",
-            description = "A setting of all nodes, such as log.flush=async; may be given several times.")
+            description = "A setting for all nodes, such as log.flush=async. Can be repeated.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
     @Option(
             names = "--upgrade-from",
             paramLabel = "DIR",
-            description = "An unpacked distribution of an earlier release, with which the nodes begin.")
+            description = "An unpacked distribution of an earlier release, which the nodes run first.")
     private @Nullable Path earlier;
 
-    @Option(names = "--loopback", description = "All nodes on 127.0.0.1 even as root; no faults of links and disks.")
+    @Option(
+            names = "--loopback",
+            description = "Run all nodes on 127.0.0.1, even as root, without network and disk faults.")
     private boolean loopback;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (nodes != 3 && nodes != 5) {
-            throw new ParameterException(spec.commandLine(), "--nodes is 3 or 5, not " + nodes);
+            throw new ParameterException(spec.commandLine(), "--nodes must be 3 or 5, not " + nodes);
         }
         if (duration.compareTo(SHORTEST) < 0) {
-            throw new ParameterException(spec.commandLine(), "--duration is " + SHORTEST.toSeconds() + "s or more");
+            throw new ParameterException(
+                    spec.commandLine(), "--duration must be at least " + SHORTEST.toSeconds() + "s");
         }
         if (!loopback && RunSetup.needsUserNamespace()) {
             return RunSetup.callAsRoot(spec);

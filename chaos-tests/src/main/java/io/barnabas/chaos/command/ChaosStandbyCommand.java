@@ -26,9 +26,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "standby",
         description = {
-            "Start two linked clusters on this machine, and let them fail over and reverse under load, round after round.",
-            "As root, or where user namespaces are allowed, the line between the clusters is delayed and can be cut."
-                    + " Exit code 1 when a promise was broken or is undecided, or a round did not end."
+            "Start two linked clusters on this machine, and repeatedly fail over and reverse the link under load.",
+            "As root, or where user namespaces are allowed, the network between the clusters is delayed and can be cut."
+                    + " The exit code is 1 if a guarantee was violated or could not be checked, or a round did not finish."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -61,14 +61,14 @@ public final class ChaosStandbyCommand implements ChaosSubcommand {
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "1",
-            description = "The size of the first source: 1, 3 or 5 (default: ${DEFAULT-VALUE}).")
+            description = "The number of nodes of the initial source: 1, 3 or 5 (default: ${DEFAULT-VALUE}).")
     private int nodes;
 
     @Option(
             names = "--standby-nodes",
             paramLabel = "N",
             defaultValue = "3",
-            description = "The size of the first standby: 1, 3 or 5 (default: ${DEFAULT-VALUE}).")
+            description = "The number of nodes of the initial standby: 1, 3 or 5 (default: ${DEFAULT-VALUE}).")
     private int standbyNodes;
 
     @Option(
@@ -79,22 +79,27 @@ public final class ChaosStandbyCommand implements ChaosSubcommand {
             description = "The delay between the clusters in each direction (default: ${DEFAULT-VALUE}).")
     private Duration delay;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Repeats the rounds of that seed (default: a new one).")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "Repeat the rounds of this seed (default: a random seed).")
     private @Nullable Long seed;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "For the nodes and the log of the commands (default: chaos-runs/standby-SEED).")
+            description = "The directory for the nodes and the command log (default: chaos-runs/standby-SEED).")
     private @Nullable Path directory;
 
     @Option(
             names = "--node-config",
             paramLabel = "KEY=VALUE",
-            description = "A setting of all nodes; may be given several times.")
+            description = "A setting for all nodes. Can be repeated.")
     private Map<String, String> settings = new LinkedHashMap<>();
 
-    @Option(names = "--loopback", description = "All nodes on 127.0.0.1 even as root; no delay and no cuts.")
+    @Option(
+            names = "--loopback",
+            description = "Run all nodes on 127.0.0.1, even as root, without network delay or cuts.")
     private boolean loopback;
 
     @Override
@@ -131,13 +136,13 @@ public final class ChaosStandbyCommand implements ChaosSubcommand {
 
     private void validate() {
         if (rounds < 1) {
-            throw new ParameterException(spec.commandLine(), "--rounds is 1 or more, not " + rounds);
+            throw new ParameterException(spec.commandLine(), "--rounds must be at least 1, not " + rounds);
         }
         if (!SIZES.contains(nodes) || !SIZES.contains(standbyNodes)) {
-            throw new ParameterException(spec.commandLine(), "--nodes and --standby-nodes are 1, 3 or 5");
+            throw new ParameterException(spec.commandLine(), "--nodes and --standby-nodes must be 1, 3 or 5");
         }
         if (delay.compareTo(LONGEST_DELAY) > 0) {
-            throw new ParameterException(spec.commandLine(), "--delay is 1s or less");
+            throw new ParameterException(spec.commandLine(), "--delay must be at most 1s");
         }
     }
 

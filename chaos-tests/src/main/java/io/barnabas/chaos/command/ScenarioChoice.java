@@ -27,7 +27,7 @@ record ScenarioChoice(String text, List<Scenario> scenarios, List<Scenario> name
                     .filter(name -> !name.equals(ALL))
                     .map(name -> Scenarios.named(name)
                             .orElseThrow(() -> new TypeConversionException(
-                                    "there is no scenario '" + name + "'; 'barnabas chaos list' shows all")))
+                                    "there is no scenario '" + name + "'; 'barnabas chaos list' lists the scenarios")))
                     .toList();
             List<Scenario> scenarios = names.contains(ALL)
                     ? Stream.concat(Scenarios.withoutLongOnes().stream(), named.stream())

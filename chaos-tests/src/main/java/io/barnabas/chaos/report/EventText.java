@@ -23,7 +23,7 @@ final class EventText {
 
     private static String of(Event event) {
         return switch (event) {
-            case Event.RunStarted run -> "the run begins";
+            case Event.RunStarted run -> "the run starts";
             case Event.TopicDeclared topic ->
                 "topic " + topic.topic() + (topic.compacted() ? " is compacted" : "")
                         + (topic.trimmed() ? " is trimmed" : "");
@@ -31,7 +31,7 @@ final class EventText {
                 "#" + invocation.operation() + " client " + invocation.client() + " " + of(invocation.call());
             case Event.Completion completion -> "#" + completion.operation() + " " + of(completion.result());
             case Event.TurnBegin turn ->
-                turn.scenario().isEmpty() ? "no more faults" : "scenario " + turn.scenario() + " begins";
+                turn.scenario().isEmpty() ? "no more faults" : "scenario " + turn.scenario() + " starts";
             case Event.FaultBegin fault -> "fault " + fault.fault() + ": " + fault.kind() + " " + fault.targets();
             case Event.FaultEnd fault -> "fault " + fault.fault() + " is healed";
         };
@@ -49,7 +49,7 @@ final class EventText {
                         + poll.reading().name().toLowerCase(Locale.ROOT) + ")";
             case Call.Commit commit ->
                 "commits offset " + commit.offset() + " of " + commit.partition() + " for group " + commit.group();
-            case Call.Committed read -> "asks for the position of group " + read.group() + " in " + read.partition();
+            case Call.Committed read -> "fetches the offset of group " + read.group() + " in " + read.partition();
             case Call.ListOffsets question ->
                 "asks " + question.partition() + " for "
                         + (question.timestamp() == Call.ListOffsets.LATEST
@@ -58,7 +58,7 @@ final class EventText {
                                         ? "its earliest offset"
                                         : "the offset of timestamp " + question.timestamp());
             case Call.EndTransaction end ->
-                (end.commits() ? "commits " : "gives up ") + "a transaction of " + end.id() + " with values "
+                (end.commits() ? "commits " : "aborts ") + "a transaction of " + end.id() + " with values "
                         + end.values() + (end.consumed().isEmpty() ? "" : ", which counts as read " + end.consumed());
             case Call.PollCommitted poll ->
                 "polls " + poll.partition() + " for committed records from offset " + poll.position()
@@ -108,8 +108,7 @@ final class EventText {
                 "is answered: offset " + found.offset()
                         + (found.timestamp() < 0 ? "" : ", timestamp " + found.timestamp());
             case Answer.Taken taken ->
-                "got " + taken.records() + ", given out for the " + taken.deliveries() + ". time, from node "
-                        + taken.node();
+                "got " + taken.records() + ", delivery count " + taken.deliveries() + ", from node " + taken.node();
             case Answer.Health health ->
                 "reports as unavailable: " + health.unavailable() + (health.hasQuorum() ? "" : ", without a quorum");
             case Answer.Scheduled scheduled -> "is acknowledged at " + Instant.ofEpochMilli(scheduled.wallClockMs());
@@ -118,7 +117,7 @@ final class EventText {
             case Answer.RegisterValue value -> "returns " + value.value();
             case Answer.TopicDescription topic ->
                 topic.partitions() == 0
-                        ? "says that there is none"
+                        ? "reports that the topic does not exist"
                         : "shows " + topic.partitions() + " partitions, configs " + topic.configs();
         };
     }

@@ -93,7 +93,7 @@ public final class ReportPage {
                 : report.broken() > 0
                         ? "<p class=\"verdict bad\"><strong>Failed</strong>: promises were broken "
                                 + Numbers.text(report.broken()).replace(".00", "") + " times.</p>\n"
-                        : "<p class=\"verdict open\"><strong>Undecided</strong>: nothing broken was found, but not all could"
+                        : "<p class=\"verdict open\"><strong>Undecided</strong>: no violation was found, but not every guarantee could"
                                 + " be checked.</p>\n";
         List<List<String>> facts = new ArrayList<>();
         overview.started().ifPresent(run -> {
@@ -174,7 +174,7 @@ public final class ReportPage {
                 measured.byPartition().entrySet()) {
             rows.add(row(one.getKey(), one.getValue()));
         }
-        return "<h2>Unavailability</h2>\n<p>Times in which a partition was waited for and acknowledged nothing.</p>\n"
+        return "<h2>Unavailability</h2>\n<p>Periods in which clients waited for a partition and no write was acknowledged.</p>\n"
                 + Html.table(
                         List.of("partition", "windows", "median ms", "p99 ms", "worst ms", "in all s", "not ended"),
                         1,
@@ -250,7 +250,7 @@ public final class ReportPage {
         return command.isEmpty()
                 ? ""
                 : "<h2>To repeat it</h2>\n<pre>" + Html.escape(command)
-                        + "</pre>\n<p>The seed decides the faults and what the clients ask. Their timing is the machine's,"
+                        + "</pre>\n<p>The seed determines the faults and the clients' requests. Their timing depends on the machine,"
                         + " so a race may need several runs.</p>\n";
     }
 

@@ -101,9 +101,7 @@ final class Timeline {
                         time,
                         Axis.Logarithmic.around("ms", lowest, highest),
                         bands,
-                        List.of(
-                                new LineChart.Line("half were at most that slow", 0, median),
-                                new LineChart.Line("99 % were at most that slow", 1, p99)))
+                        List.of(new LineChart.Line("median", 0, median), new LineChart.Line("99th percentile", 1, p99)))
                 .svg();
     }
 
@@ -124,7 +122,7 @@ final class Timeline {
         }
         int left = unavailability.byPartition().size() - worst.size();
         String title = left > 0
-                ? "Unavailable partitions (" + left + " more were so for a shorter time)"
+                ? "Unavailable partitions (" + left + " more were unavailable for a shorter time)"
                 : "Unavailable partitions";
         return new SpanChart(title, time, bands, rows(rows)).svg();
     }

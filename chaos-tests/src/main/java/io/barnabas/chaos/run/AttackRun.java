@@ -179,7 +179,7 @@ public final class AttackRun {
                 done.add(new Done(PEACE, Set.of(), newcomers.takeLongest(), Attack.Effect.seen("")));
                 for (Attack attack : options.attacks()) {
                     if (attack.needsDisks() && !cluster.hasBlockDisks()) {
-                        commentary.say(attack.name() + ": left out, needs root and loop devices");
+                        commentary.say(attack.name() + ": skipped, needs root and loop devices");
                         continue;
                     }
                     commentary.say(attack.name() + ": " + attack.does());
@@ -193,7 +193,7 @@ public final class AttackRun {
                 }
             }
             recorder.turnBegins("");
-            commentary.say("reads everything back");
+            commentary.say("reading all records back");
             readBack(steady, commentary);
         }
     }
@@ -213,7 +213,7 @@ public final class AttackRun {
         try {
             return attack.run(target);
         } catch (IOException e) {
-            return Attack.Effect.seen("broken off: " + e);
+            return Attack.Effect.seen("aborted: " + e);
         }
     }
 
@@ -241,7 +241,7 @@ public final class AttackRun {
                     ? victims.lacking(Set.of())
                     : Optional.of("the attacker's topics are still there");
             if (lacking.isEmpty() && newcomers.longestOfThoseWaiting() > UNANSWERED_NS) {
-                lacking = Optional.of("a new client is not answered");
+                lacking = Optional.of("a new client gets no response");
             }
             if (lacking.isPresent() && System.nanoTime() - deadline > 0) {
                 recovered = false;

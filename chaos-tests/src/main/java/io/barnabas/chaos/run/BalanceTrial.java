@@ -214,7 +214,7 @@ final class BalanceTrial {
         // A node that is empty while it is down is unregistered, and has to return as a decommissioned one.
         killDuringMove(random, () -> remainderOn(node));
         await(() -> absence().or(() -> remainderOn(node)));
-        commentary.say("node " + node + " has no replicas and no vote, and is stopped");
+        commentary.say("node " + node + " has no replicas, is not a voter, and is stopped");
         cluster.remove(node).terminate();
         cluster.node(node).awaitEnd(STOPPING);
         awaitUnregistered(node);
@@ -241,7 +241,7 @@ final class BalanceTrial {
                 && !voters.isEmpty()
                 && !voters.contains(node)
                 && replicas.stream().noneMatch(replica -> replica.node() == node);
-        return isEmpty ? Optional.empty() : Optional.of("node " + node + " still has replicas or a vote");
+        return isEmpty ? Optional.empty() : Optional.of("node " + node + " still has replicas or is a voter");
     }
 
     private void awaitUnregistered(int node) throws StuckException {
@@ -359,7 +359,7 @@ final class BalanceTrial {
             moved.broken("the balancer has completed no move", Place.of("cluster"));
         }
         if (interrupted.judgement().checked() == 0) {
-            interrupted.undecided("no move was seen while it was under way; raise --duration");
+            interrupted.undecided("no move was observed in progress; raise --duration");
         }
         return List.of(converged.judgement(), moved.judgement(), interrupted.judgement());
     }

@@ -159,12 +159,14 @@ final class BucketTrial {
         guarded.checked();
         backlog.refusal()
                 .ifPresentOrElse(
-                        refusal -> commentary.say("producers are told: " + refusal),
+                        refusal -> commentary.say("producers receive: " + refusal),
                         () -> guarded.broken(
-                                "producers were not refused while the bucket was away", Place.of("disks")));
+                                "writes were not rejected while the bucket was unreachable", Place.of("disks")));
         if (!await(TIMEOUT, () -> victims.lacking(Set.of()).isEmpty())) {
             guarded.broken(
-                    "while the bucket was away, " + victims.lacking(Set.of()).orElse(""), Place.of("disks"));
+                    "while the bucket was unreachable, "
+                            + victims.lacking(Set.of()).orElse(""),
+                    Place.of("disks"));
         }
         if (!cluster.hasOwnDisks()) {
             judgeReplicas(Duration.ZERO, MAX_BACKLOG_BYTES + OVERSHOOT_BYTES);

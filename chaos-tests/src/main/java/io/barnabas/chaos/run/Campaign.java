@@ -111,7 +111,7 @@ final class Campaign {
                     if (heal.expectsService() && !serves()) {
                         return;
                     }
-                    nemesis.heal(heal.fault()).ifPresent(trouble -> commentary.say("heals later: " + trouble));
+                    nemesis.heal(heal.fault()).ifPresent(trouble -> commentary.say("healing is postponed: " + trouble));
                 }
             }
         }

@@ -161,7 +161,7 @@ public final class ChaosRun {
             plan = Schedule.of(
                     options.scenarios(), options.preferred(), powers(cluster), options.duration(), options.seed());
             tell.accept(options.nodes() + " nodes serve: " + cluster.description());
-            plan.leftOut().forEach(scenario -> tell.accept("left out: " + scenario));
+            plan.leftOut().forEach(scenario -> tell.accept("skipped: " + scenario));
             LiveFigures figures = new LiveFigures(UNAVAILABLE_NS);
             Recorder recorder = new Recorder(System::nanoTime, journal, figures);
             recorder.started(options.name(), options.seed(), options.nodes(), System.currentTimeMillis());
@@ -301,13 +301,13 @@ public final class ChaosRun {
             if (trial.isPresent()) {
                 afterwards(trial.get()::stopDamage, commentary);
             }
-            commentary.say("stops the clients");
+            commentary.say("stopping the clients");
             afterwards(workloads, workload -> workload::stop, commentary);
             balance.map(BalanceTrial::finish).ifPresent(judgements::addAll);
             if (trial.isPresent()) {
                 afterwards(trial.get()::awaitUploads, commentary);
             }
-            commentary.say("reads everything back");
+            commentary.say("reading all records back");
             afterwards(workloads, workload -> () -> workload.readBack(READING), commentary);
             if (trial.isPresent()) {
                 ClusterLoss loss = new ClusterLoss(cluster, bucket.orElseThrow(), commentary);

@@ -23,7 +23,7 @@ final class ClusterLoss {
     private final Bucket bucket;
     private final Commentary commentary;
     private final Findings records = new Findings("a restored cluster has each record at its offset");
-    private final Findings positions = new Findings("a restored cluster has each group's positions");
+    private final Findings positions = new Findings("a restored cluster has each group's offsets");
 
     ClusterLoss(ChaosCluster cluster, Bucket bucket, Commentary commentary) {
         this.cluster = cluster;
@@ -44,9 +44,9 @@ final class ClusterLoss {
             throw new IllegalStateException(
                     "the newest backup of the metadata is of " + bucket.proxy().newestBackup());
         }
-        commentary.say("loses all nodes with their disks");
+        commentary.say("destroying all nodes and their disks");
         cluster.startAnew(commentary::say);
-        commentary.say("restores an empty cluster");
+        commentary.say("restoring into an empty cluster");
         try {
             cluster.command(RESTORING, "restore", bucket.url());
         } catch (HostCommandException e) {

@@ -71,7 +71,7 @@ final class Moves {
     Runnable reassign(int first, int draw) {
         Optional<Victims.Replicas> found = victims.partition(draw);
         if (found.isEmpty()) {
-            throw new HostCommandException("the cluster does not say what partitions there are");
+            throw new HostCommandException("the cluster does not list its partitions");
         }
         Victims.Replicas partition = found.get();
         List<Integer> wanted = new ArrayList<>(cluster.members());
@@ -119,7 +119,7 @@ final class Moves {
         cluster.loseDisk(node);
         return () -> {
             // Until they notice that the node is down, the others count its old replicas as in sync.
-            await(() -> isMissed(node), "node " + node + " is taken for alive");
+            await(() -> isMissed(node), "node " + node + " is still considered live");
             cluster.startOnEmptyDisk(node);
         };
     }

@@ -311,7 +311,7 @@ final class Nemesis {
         for (int id : cluster.members()) {
             ChaosNode node = cluster.node(id);
             if (!unwell.contains(id) && !node.isRunning()) {
-                troubles.add("node " + node.id() + " ended by itself; see " + node.log());
+                troubles.add("node " + node.id() + " exited unexpectedly; see " + node.log());
                 node.start();
             }
         }

@@ -47,7 +47,7 @@ final class UpgradeFinish {
      * @throws IllegalStateException when the cluster does not recover from a step
      */
     void run(LongSupplier acknowledged, int draw) throws InterruptedException {
-        commentary.say("restarts all nodes with this release");
+        commentary.say("restarting all nodes with this release");
         for (int id : cluster.members()) {
             ChaosNode node = cluster.node(id);
             node.terminate();
@@ -55,7 +55,7 @@ final class UpgradeFinish {
             cluster.start(node, false);
             awaitService();
         }
-        commentary.say("finishes the upgrade: "
+        commentary.say("finishing the upgrade: "
                 + cluster.command(STOPPING, "upgrade", "finish")
                         .lines()
                         .findFirst()
@@ -81,7 +81,7 @@ final class UpgradeFinish {
         long deadline = System.nanoTime() + RESTART.toNanos();
         for (Optional<String> found = obstacle.get(); found.isPresent(); found = obstacle.get()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("the upgrade does not go on: " + found.get());
+                throw new IllegalStateException("the upgrade cannot continue: " + found.get());
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
         }

@@ -256,7 +256,7 @@ final class Victims {
         voteless.removeAll(down);
         voteless.removeAll(voters());
         if (members.get().size() - voteless.size() < founders) {
-            return Optional.of("the metadata quorum does not count on nodes " + voteless);
+            return Optional.of("the voters of the metadata quorum are missing nodes " + voteless);
         }
         List<Replicas> shown = partitions().stream()
                 .filter(partition -> down.isEmpty() || !down.containsAll(partition.inSync()))

@@ -48,8 +48,8 @@ class ReportPageTest {
         assertThat(page.indexOf("Passed")).isPositive().isLessThan(page.indexOf("<svg"));
         assertThat(page)
                 .contains("<title>Chaos run: kill &lt;one&gt; node</title>", "<td>seed</td><td>77</td>")
-                .contains("<td>nothing acknowledged by all is lost</td><td>kept</td><td class=\"n\">100</td>")
-                .contains("<td>metadata is as it was last changed</td><td>not tried</td>")
+                .contains("<td>no record acknowledged with acks=all is lost</td><td>kept</td><td class=\"n\">100</td>")
+                .contains("<td>metadata reflects the last change</td><td>not tried</td>")
                 .contains("<td>kill</td><td>node 2</td><td class=\"n\">4.00</td><td class=\"n\">6.00</td>")
                 .contains("<td>all partitions</td><td class=\"n\">1</td><td class=\"n\">1,910</td>")
                 .contains("<td>chaos-0</td><td class=\"n\">1</td>")
@@ -87,7 +87,7 @@ class ReportPageTest {
         assertThat(page.indexOf("Failed")).isPositive().isLessThan(page.indexOf("What is wrong"));
         assertThat(page.indexOf("What is wrong")).isLessThan(page.indexOf("<svg"));
         assertThat(page)
-                .contains("Broken: nothing acknowledged by all is lost", "chaos-0 lost value 1099")
+                .contains("Broken: no record acknowledged with acks=all is lost", "chaos-0 lost value 1099")
                 .contains("client 1 sends value 1099 to chaos-0 (session 1, sequence 99, acks all)")
                 .contains("is acknowledged at offset 99");
     }

@@ -22,7 +22,7 @@ public final class ConsumedOnce implements Checker {
 
     @Override
     public String promise() {
-        return "what transactions consume counts once";
+        return "records consumed in transactions are processed exactly once";
     }
 
     @Override
@@ -58,7 +58,8 @@ public final class ConsumedOnce implements Checker {
             next = Math.max(next, consumed.to());
         }
         if (last == null) {
-            findings.undecided("nobody was told where group " + position.group() + " is in " + position.partition());
+            findings.undecided(
+                    "no client read the offset of group " + position.group() + " in " + position.partition());
         } else if (Math.max(0, last) != next) {
             broken(position, "is at " + last + ", its transactions end at " + next, last, findings);
         }

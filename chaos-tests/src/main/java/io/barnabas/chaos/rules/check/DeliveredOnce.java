@@ -46,7 +46,7 @@ public final class DeliveredOnce implements Checker {
                 unread.add(record.call().partition().toString());
             } else if (isLost(record)) {
                 findings.broken(
-                        record + " was acknowledged and not cancelled, but the final reading lacks it",
+                        record + " was acknowledged and not cancelled, but it is missing from the final reading",
                         record.place(),
                         record.operation().events());
             }

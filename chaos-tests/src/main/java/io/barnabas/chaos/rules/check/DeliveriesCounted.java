@@ -12,7 +12,7 @@ public final class DeliveriesCounted implements Checker {
 
     @Override
     public String promise() {
-        return "a queue counts how often it gives out a record";
+        return "a queue counts the deliveries of each record";
     }
 
     @Override
@@ -32,7 +32,7 @@ public final class DeliveriesCounted implements Checker {
                     .orElse(0);
             if (holding.deliveries() <= known) {
                 findings.broken(
-                        item + " was given out for the " + holding.deliveries() + ". time after the " + known + ".",
+                        item + " had delivery count " + holding.deliveries() + " after delivery count " + known,
                         item.place());
             }
         }

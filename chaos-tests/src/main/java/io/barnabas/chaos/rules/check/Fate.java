@@ -45,13 +45,13 @@ enum Fate {
 
     /** Returns a message that explains why some records cannot be checked. */
     static String whyUnread(PartitionRecords partition, long records) {
-        String what = partition.partition() + ": cannot tell of " + records + " acknowledged records, ";
+        String what = partition.partition() + ": cannot check " + records + " acknowledged records, ";
         for (FinalReading reading : partition.finalReadings()) {
             if (!reading.gap().isEmpty()) {
                 return what + reading.gap();
             }
         }
-        return what + "nobody read the partition when all was over";
+        return what + "nobody read the partition at the end of the run";
     }
 
     /** Returns a message that explains why a record counts as lost. */

@@ -31,7 +31,7 @@ public final class LeaderAcksKept implements Checker {
 
     @Override
     public String promise() {
-        return "what a leader acknowledged is lost with the leader only";
+        return "a record acknowledged by the leader alone is lost only with that leader";
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class ListedOffsets implements Checker {
 
     @Override
     public String promise() {
-        return "ListOffsets answers right";
+        return "ListOffsets returns correct offsets";
     }
 
     @Override

@@ -15,7 +15,7 @@ public final class NothingLost implements Checker {
 
     @Override
     public String promise() {
-        return "nothing acknowledged by all is lost";
+        return "no record acknowledged with acks=all is lost";
     }
 
     @Override

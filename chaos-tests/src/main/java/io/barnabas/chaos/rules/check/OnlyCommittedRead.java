@@ -8,7 +8,7 @@ public final class OnlyCommittedRead implements Checker {
 
     @Override
     public String promise() {
-        return "only what was committed is read as committed";
+        return "read_committed consumers see only committed records";
     }
 
     @Override
@@ -20,7 +20,7 @@ public final class OnlyCommittedRead implements Checker {
                     "client " + shown.client() + " was shown value " + shown.value() + " at offset " + shown.offset()
                             + " of " + shown.partition()
                             + (shown.isGivenUp()
-                                    ? ", whose transaction was given up"
+                                    ? ", whose transaction was aborted"
                                     : ", whose transaction nobody had ended"),
                     Place.of(shown.partition(), shown.offset(), shown.value()));
         }

@@ -7,7 +7,7 @@ public final class ReadersHeldBack implements Checker {
 
     @Override
     public String promise() {
-        return "no transaction holds readers back for good";
+        return "no transaction blocks consumers permanently";
     }
 
     @Override

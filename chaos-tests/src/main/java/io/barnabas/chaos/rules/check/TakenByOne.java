@@ -17,7 +17,7 @@ public final class TakenByOne implements Checker {
 
     @Override
     public String promise() {
-        return "a queue's record is with one member at a time";
+        return "a queue's record is held by one member at a time";
     }
 
     @Override
@@ -50,7 +50,7 @@ public final class TakenByOne implements Checker {
                         .findFirst()
                         .ifPresent(later -> findings.broken(
                                 "client " + later.client() + " got " + item + ", which client " + done.client()
-                                        + " had done before",
+                                        + " had already acknowledged",
                                 item.place())));
     }
 }

@@ -13,7 +13,7 @@ public final class TakenUntilDone implements Checker {
 
     @Override
     public String promise() {
-        return "a queue gives out each record until it is done";
+        return "a queue delivers each record until it is acknowledged";
     }
 
     @Override
@@ -28,7 +28,7 @@ public final class TakenUntilDone implements Checker {
                     List<Holding> holdings = log.queues().holdings().getOrDefault(item, List.of());
                     if (holdings.stream().noneMatch(Holding::isAccepted)) {
                         findings.broken(
-                                item + " was forgotten: given out " + holdings.size() + " times, and never accepted",
+                                item + " was forgotten: delivered " + holdings.size() + " times, and never accepted",
                                 item.place());
                     }
                 }

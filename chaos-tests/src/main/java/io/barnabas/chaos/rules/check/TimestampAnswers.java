@@ -45,8 +45,8 @@ final class TimestampAnswers {
             }
         }
         if (reading == null) {
-            findings.undecided(name + ": cannot tell of " + questions.size()
-                    + " answers by timestamp, nobody read the whole partition when all was over");
+            findings.undecided(name + ": cannot check " + questions.size()
+                    + " answers by timestamp, nobody read the whole partition at the end of the run");
             return;
         }
         rememberYoungest(reading);

@@ -36,8 +36,7 @@ public final class TransactionsWhole implements Checker {
             }
         }
         if (unread > 0) {
-            findings.undecided(
-                    "cannot tell of " + unread + " transactions, whose partitions nobody read to their ends");
+            findings.undecided("cannot check " + unread + " transactions, whose partitions nobody read to their ends");
         }
         return findings.judgement();
     }

@@ -66,7 +66,7 @@ public final class JournalReader implements Iterator<Event> {
         } catch (JsonProcessingException e) {
             if (text != null) {
                 throw new IllegalArgumentException(
-                        "line " + line + " of the journal is no event: " + e.getOriginalMessage(), e);
+                        "line " + line + " of the journal is not a valid event: " + e.getOriginalMessage(), e);
             }
             torn = true;
         }

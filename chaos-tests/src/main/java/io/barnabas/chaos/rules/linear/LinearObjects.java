@@ -84,7 +84,7 @@ abstract class LinearObjects<S> implements Checker {
                         object + ": no order of the operations explains " + operation.call() + " with "
                                 + operation.result() + " of client " + operation.client() + "; by what was completed"
                                 + " before it was one of " + impossible.states() + ", and "
-                                + impossible.underWay().size() + " other operations were under way",
+                                + impossible.underWay().size() + " other operations were in progress",
                         Place.of(object),
                         proof(impossible));
             }

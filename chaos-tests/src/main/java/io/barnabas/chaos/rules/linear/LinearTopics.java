@@ -29,7 +29,7 @@ public final class LinearTopics extends LinearObjects<TopicState> {
 
     @Override
     public String promise() {
-        return "metadata is as it was last changed";
+        return "metadata reflects the last change";
     }
 
     @Override

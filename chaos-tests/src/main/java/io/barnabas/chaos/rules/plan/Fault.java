@@ -30,7 +30,7 @@ public sealed interface Fault {
         /** Links between the nodes that can be cut or degraded. */
         LINKS("network namespaces"),
         /** A small disk for each node. */
-        DISKS("disks of their own for the nodes"),
+        DISKS("dedicated disks for the nodes"),
         /** A block device for each node. */
         DEVICES("loop devices with ext4 for the nodes"),
         /** A spare node id. */
@@ -40,7 +40,7 @@ public sealed interface Fault {
         /** An S3 server behind a proxy. */
         BUCKET("SeaweedFS"),
         /** A balancer that acts within seconds, and spare node ids. */
-        BALANCER("a cluster that begins with this release");
+        BALANCER("a cluster that starts with this release");
 
         private final String words;
 

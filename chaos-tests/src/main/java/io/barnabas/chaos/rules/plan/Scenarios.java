@@ -54,7 +54,7 @@ public final class Scenarios {
     private static final List<Scenario> LONG_ONES = List.of(
             new Scenario(
                     "kill-to-the-last",
-                    "SIGKILL of one leader after the other, so that partitions go on with their last replica (--nodes 5)",
+                    "SIGKILL of one leader after the other, so that partitions continue with their last replica (--nodes 5)",
                     Needs.NOTHING,
                     2,
                     MINORITY,
@@ -80,13 +80,13 @@ public final class Scenarios {
                     (random, powers, turn) -> new Fault.ReplaceDisk(new Victim.Node(turn % powers.nodes() + 1))),
             one(
                     "lose-files",
-                    "SIGKILL of a node, which loses its journal, or any file or folder of its data, before it starts again",
+                    "SIGKILL of a node, which loses its journal, or any file or directory of its data, before it starts again",
                     ONE,
                     SHORT,
                     new Scenario.Rotation(List.of(Scenarios::loseJournal, Scenarios::loseFiles))),
             new Scenario(
                     "balance",
-                    "nodes join, are decommissioned and are lost for good, and replication factors change;"
+                    "nodes join, are decommissioned and are lost permanently, and replication factors change;"
                             + " nodes are killed while the balancer moves replicas",
                     Needs.BALANCER,
                     1,
@@ -103,7 +103,7 @@ public final class Scenarios {
                                     new Fault.LoseNode(leaving(random, powers), random.nextInt(DRAWS))))),
             new Scenario(
                     "bucket",
-                    "topics are tiered behind a faulty proxy; leaders die during uploads, the bucket goes away,"
+                    "topics are tiered behind a faulty proxy; leaders die during uploads, the bucket becomes unreachable,"
                             + " is swapped for an empty one, and loses or truncates objects; in the end the cluster is lost and restored",
                     Needs.BUCKET,
                     1,
@@ -125,7 +125,7 @@ public final class Scenarios {
                     at(Victim.Leader::new, Fault.Kill::new)),
             new Scenario(
                     "upgrade",
-                    "nodes restart with this release or with an earlier one (--upgrade-from), which all began with;"
+                    "nodes restart with this release or with an earlier one (--upgrade-from), which all ran first;"
                             + " in the end the upgrade is finished, and all nodes crash",
                     Needs.RELEASE,
                     1,
@@ -158,7 +158,7 @@ public final class Scenarios {
                     at(Victim.Coordinator::new, Fault.Kill::new)),
             one(
                     "kill-majority",
-                    "SIGKILL of more than half of the nodes, then back",
+                    "SIGKILL of more than half of the nodes, then a restart",
                     MAJORITY,
                     SOME,
                     at(Victim.Majority::new, Fault.Kill::new)),
@@ -174,16 +174,16 @@ public final class Scenarios {
                     ONE,
                     LONG,
                     anyVictim(Fault.Freeze::new)),
-            one("stop", "SIGTERM of a node, which hands over", ONE, SOME, anyVictim(Fault.Stop::new)),
+            one("stop", "SIGTERM of a node, which hands over leadership", ONE, SOME, anyVictim(Fault.Stop::new)),
             links(
                     "cut-two-way",
-                    "two nodes do not hear each other, the third hears both",
+                    "two nodes cannot reach each other, but the third reaches both",
                     ONE,
                     LONG,
                     (random, powers, turn) -> new Fault.CutPair(anyone(random, powers), random.nextInt(DRAWS))),
             links(
                     "cut-one-way",
-                    "a node hears the others but is not heard, or the other way round",
+                    "a node's network traffic is dropped in one direction only",
                     ONE,
                     LONG,
                     Scenario.anyOf(List.of(anyVictim(Fault.Mute::new), anyVictim(Fault.Deafen::new)))),
@@ -197,13 +197,13 @@ public final class Scenarios {
                             (random, powers, turn) -> new Fault.Isolate(new Victim.MetadataLeader())))),
             links(
                     "bridge",
-                    "two halves that do not hear each other, and one node that hears both",
+                    "two halves of the cluster cannot reach each other, but one node reaches both",
                     MINORITY,
                     LONG,
                     anyVictim(Fault.Bridge::new)),
             links(
                     "flap",
-                    "a node is cut off and back, several times a second or every few seconds",
+                    "a node is disconnected and reconnected, several times a second or every few seconds",
                     ONE,
                     LONG,
                     (random, powers, turn) -> new Fault.Flap(anyone(random, powers), period(random))),
@@ -215,13 +215,13 @@ public final class Scenarios {
                     (random, powers, turn) -> new Fault.Lossy(anyone(random, powers), 4 << random.nextInt(4))),
             links(
                     "slow",
-                    "a node's links pass 128 to 1024 kbit/s",
+                    "a node's links are limited to 128 to 1024 kbit/s",
                     ONE,
                     LONG,
                     (random, powers, turn) -> new Fault.Slow(anyone(random, powers), 128 << random.nextInt(4))),
             new Scenario(
                     "disk-full",
-                    "a node's disk has no room left, then some again",
+                    "a node's disk fills up, then space is freed",
                     Needs.DISKS,
                     1,
                     ONE,
@@ -231,7 +231,7 @@ public final class Scenarios {
                     anyVictim(Fault.DiskFull::new)),
             devices(
                     "power-loss",
-                    "a node ends at once, and what it had not synced is gone",
+                    "a node loses power, and with it all data that was not fsynced",
                     ONE,
                     SOME,
                     (random, powers, turn) -> new Fault.PowerLoss(anyone(random, powers), random.nextInt(DRAWS))),
@@ -243,13 +243,13 @@ public final class Scenarios {
                     (random, powers, turn) -> new Fault.PowerLoss(new Victim.Everyone(), random.nextInt(DRAWS))),
             devices(
                     "disk-errors",
-                    "a node's disk answers everything with an error",
+                    "every operation on a node's disk fails with an I/O error",
                     ONE,
                     SOME,
                     anyVictim(Fault.DiskErrors::new)),
             devices(
                     "disk-stalls",
-                    "a node's writes and syncs wait, several times a second or for seconds",
+                    "a node's writes and fsyncs stall, several times a second or for seconds",
                     ONE,
                     LONG,
                     (random, powers, turn) -> new Fault.DiskStalls(anyone(random, powers), period(random))),
@@ -261,19 +261,19 @@ public final class Scenarios {
                     (random, powers, turn) -> new Fault.Stop(new Victim.Node(turn % powers.nodes() + 1))),
             one(
                     "reassign",
-                    "partitions get other replicas and their old ones back",
+                    "partitions are reassigned to other nodes and back",
                     ONE,
                     SOME,
                     (random, powers, turn) -> new Fault.Reassign(anyone(random, powers), random.nextInt(DRAWS))),
             one(
                     "transfer-leaders",
-                    "a node gives all leads away and may have them back; the metadata's lead moves",
+                    "a node is drained and then undrained; leadership of the metadata quorum moves",
                     ONE,
                     SOME,
                     Scenario.anyOf(List.of(anyVictim(Fault.Drain::new), anyVictim(Fault.TransferMetadata::new)))),
             new Scenario(
                     "storm",
-                    "up to three of the others at once, replacements excepted, without a pause to recover",
+                    "up to three of the other scenarios at once, except replacements, without a pause to recover",
                     Needs.NOTHING,
                     3,
                     nodes -> nodes - 1,

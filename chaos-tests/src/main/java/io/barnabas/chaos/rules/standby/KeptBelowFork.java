@@ -19,7 +19,7 @@ final class KeptBelowFork implements RoundChecker {
                 findings.checked();
                 if (!primary.keeps(write) && !round.isReplacedBeyondFork(write)) {
                     findings.broken(
-                            round.says("the new primary lacks " + write + ", although the reported end is "
+                            round.says("the new primary is missing " + write + ", although the reported end is "
                                     + round.fork(write.partition())),
                             Place.of(write.partition(), write.offset()));
                 }

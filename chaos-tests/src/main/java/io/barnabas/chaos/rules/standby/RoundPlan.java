@@ -19,10 +19,10 @@ public record RoundPlan(int number, Kind kind, Duration calm, Duration troubled,
     /** The way in which the source ends. */
     public enum Kind {
         KILL("kills the source"),
-        CUT("cuts the line, then kills the source"),
+        CUT("cuts the network, then kills the source"),
         NODE("kills a node of the standby, then the source"),
-        CUT_AND_NODE("cuts the line and kills a node of the standby, then the source"),
-        DRAIN("cuts the line, restores it and drains");
+        CUT_AND_NODE("cuts the network and kills a node of the standby, then the source"),
+        DRAIN("cuts the network, restores it and drains");
 
         private final String text;
 

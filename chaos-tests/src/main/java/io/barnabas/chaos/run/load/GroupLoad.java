@@ -62,7 +62,7 @@ final class GroupLoad extends TopicLoad {
             try {
                 admin.alterConsumerGroupOffsets(group, beginnings).all().get(60, TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException e) {
-                throw new IllegalStateException("group " + group + " cannot be made: " + e, e);
+                throw new IllegalStateException("group " + group + " cannot be created: " + e, e);
             }
             operations.values().forEach(operation -> ledger().acknowledged(operation, new Answer.Done()));
         }

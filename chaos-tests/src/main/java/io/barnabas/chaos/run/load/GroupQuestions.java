@@ -63,7 +63,7 @@ final class GroupQuestions implements AutoCloseable {
         while (!ask(group)) {
             if (System.nanoTime() - giveUp > 0) {
                 throw new IllegalStateException(
-                        "the position of group " + group + " could not be read within " + timeout);
+                        "the offset of group " + group + " could not be read within " + timeout);
             }
             LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
         }

@@ -68,9 +68,9 @@ record LoadTopic(String name, int count, int replicas, Map<String, String> confi
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
         } catch (ExecutionException e) {
-            throw new IllegalStateException("topic " + name + " cannot be made: " + e.getCause(), e);
+            throw new IllegalStateException("topic " + name + " cannot be created: " + e.getCause(), e);
         } catch (TimeoutException e) {
-            throw new IllegalStateException("topic " + name + " was not made within " + TIMEOUT, e);
+            throw new IllegalStateException("topic " + name + " was not created within " + TIMEOUT, e);
         }
     }
 

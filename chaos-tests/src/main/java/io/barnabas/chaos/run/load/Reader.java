@@ -252,7 +252,7 @@ final class Reader implements AutoCloseable {
             } catch (TimeoutException e) {
                 if (System.nanoTime() - giveUp > 0) {
                     throw new IllegalStateException(
-                            "the bounds of " + partitions + " could not be learnt within " + timeout, e);
+                            "the bounds of " + partitions + " could not be read within " + timeout, e);
                 }
             }
         }

@@ -63,7 +63,7 @@ final class TopicQuestions implements AutoCloseable {
                 return new Answer.TopicDescription(before.partitions().size(), configs);
             }
         }
-        throw new IOException("topic " + topic + " was made anew " + TRIES + " times while it was described");
+        throw new IOException("topic " + topic + " was recreated " + TRIES + " times while it was described");
     }
 
     private void passBarrier(long change) throws IOException {
@@ -92,7 +92,7 @@ final class TopicQuestions implements AutoCloseable {
                 node.ask(MetadataRequest.Builder.forTopicNames(List.of(topic), false), MetadataResponse.class);
         MetadataResponseTopic described = response.data().topics().find(topic);
         if (described == null) {
-            throw new IOException("the node says nothing of topic " + topic);
+            throw new IOException("the node returned no metadata for topic " + topic);
         }
         if (described.errorCode() != Errors.NONE.code()
                 && described.errorCode() != Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) {

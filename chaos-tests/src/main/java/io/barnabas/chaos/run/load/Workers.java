@@ -70,7 +70,7 @@ public final class Workers {
         }
         Throwable cause = failure.get();
         if (cause != null) {
-            throw new IllegalStateException("a client of workload " + name + " ended by itself: " + cause, cause);
+            throw new IllegalStateException("a client of workload " + name + " stopped unexpectedly: " + cause, cause);
         }
     }
 

@@ -31,7 +31,8 @@ final class Await {
                 failure = ": " + e.getMessage();
             }
             if (System.nanoTime() > deadline) {
-                throw new IllegalStateException("waited " + TIMEOUT.toSeconds() + " s until " + what.get() + failure);
+                throw new IllegalStateException(
+                        "timed out after " + TIMEOUT.toSeconds() + " s waiting until " + what.get() + failure);
             }
             Thread.sleep(POLL);
         }

@@ -67,7 +67,8 @@ final class Rounds {
     Round run(RoundPlan plan) throws InterruptedException {
         boolean drained = plan.kind() == RoundPlan.Kind.DRAIN;
         commentary.say("round " + plan.number() + ", from " + source.name() + " to " + standby.name() + ": "
-                + plan.kind().text() + (plan.kind().cutsLine() && !pair.hasLine() ? " (there is no line)" : ""));
+                + plan.kind().text()
+                + (plan.kind().cutsLine() && !pair.hasLine() ? " (the network cannot be cut here)" : ""));
         List<LagSample> lag = endSource(plan);
 
         long begun = System.nanoTime();

@@ -35,7 +35,7 @@ class DelayedDeliveryTest {
         arrive(DUE_MS, 0, 1);
 
         assertJudgement(script.judge(new DeliveredOnce())).undecided("no final reading");
-        assertJudgement(once()).brokenOnce("value 1", "lacks it");
+        assertJudgement(once()).brokenOnce("value 1", "missing from the final reading");
     }
 
     @Test
@@ -82,7 +82,7 @@ class DelayedDeliveryTest {
         schedule(1, false, acknowledged(0));
         schedule(2, true, acknowledged(1));
 
-        assertJudgement(once()).brokenOnce("value 2", "lacks it");
+        assertJudgement(once()).brokenOnce("value 2", "missing from the final reading");
         assertJudgement(once(0, 2)).passed();
         assertJudgement(once(1, 1)).brokenOnce("value 1", "cancelled in time");
     }
@@ -102,7 +102,7 @@ class DelayedDeliveryTest {
         schedule(1, false, acknowledged(0));
         cancel(ABORTED);
 
-        assertJudgement(once()).brokenOnce("lacks it");
+        assertJudgement(once()).brokenOnce("missing from the final reading");
     }
 
     @Test

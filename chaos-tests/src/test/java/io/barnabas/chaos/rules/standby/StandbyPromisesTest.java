@@ -68,7 +68,7 @@ class StandbyPromisesTest {
     void findsARecordMissingBelowTheReportedEnd() {
         removeFromBoth(second);
 
-        assertOnly("below the reported end", "lacks record 1/3 at orders-0@2");
+        assertOnly("below the reported end", "is missing record 1/3 at orders-0@2");
     }
 
     @Test
@@ -76,21 +76,21 @@ class StandbyPromisesTest {
         removeFromBoth(second);
         addToBoth(at(second, 1));
 
-        assertOnly("below the reported end", "lacks record 1/3");
+        assertOnly("below the reported end", "is missing record 1/3");
     }
 
     @Test
     void findsAReportedEndThatIsTooHigh() {
         forks.put(ORDERS, 4L);
 
-        assertOnly("below the reported end", "lacks record 1/4");
+        assertOnly("below the reported end", "is missing record 1/4");
     }
 
     @Test
     void compactionDoesNotExcuseTheNewestRecordOfAKey() {
         removeFromBoth(onlyPrice);
 
-        assertOnly("below the reported end", "lacks record 1/8");
+        assertOnly("below the reported end", "is missing record 1/8");
     }
 
     @Test
@@ -204,7 +204,8 @@ class StandbyPromisesTest {
     void findsALagThatIsUnderstated() {
         lag.add(sample(OptionalLong.of(749)));
 
-        assertOnly("lag", "reported 749 ms, but the standby lacked a record that was acknowledged 1000 ms earlier");
+        assertOnly(
+                "lag", "reported 749 ms, but the standby was missing a record that was acknowledged 1000 ms earlier");
     }
 
     @Test
