@@ -555,8 +555,8 @@ public final class ClusterClient implements ClusterAccess {
         }
         return new CommandFailedException(
                 "no cluster answers at " + bootstrap()
-                        + "; start one with 'barnabas quorum bootstrap --local 3 --dir DIR' or specify your cluster"
-                        + " with --bootstrap-server",
+                        + "; check that its nodes have started, or specify another address with --bootstrap-server."
+                        + " To create a local cluster, run 'barnabas quorum bootstrap --local 3 --dir DIR'",
                 cause);
     }
 }
