@@ -1,5 +1,6 @@
 package io.barnabas.chaos.manual;
 
+import io.barnabas.chaos.manual.site.Machine;
 import io.barnabas.cli.local.LocalCluster;
 import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.net.node.Node;
@@ -21,6 +22,9 @@ import java.util.stream.IntStream;
 
 /** The machines of the manual's examples: up to five, each a directory, with their nodes in this process. */
 final class Machines {
+
+    /** The data directory in the manual's examples. */
+    static final String DATA = "/var/lib/barnabas";
 
     private static final int COUNT = 5;
 
@@ -109,6 +113,19 @@ final class Machines {
 
     Path data(int id) {
         return home(id).resolve("data");
+    }
+
+    /** Replaces the paths and addresses of these machines in a text with those of the manual's examples. */
+    String asInManual(String text) {
+        String replaced = text;
+        for (int id = 1; id <= COUNT; id++) {
+            replaced = replaced.replace(settings(id).toString(), Machine.SETTINGS)
+                    .replace(data(id).toString(), DATA)
+                    .replace(home(id).resolve("disk").toString(), "/mnt/disk")
+                    .replace(address(id, Port.CLIENTS), "node" + id + ":9092")
+                    .replace(address(id, Port.METADATA), "node" + id + ":9192");
+        }
+        return replaced;
     }
 
     /** Starts a node without waiting. It serves only after it has joined the metadata quorum. */

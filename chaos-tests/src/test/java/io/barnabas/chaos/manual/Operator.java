@@ -1,13 +1,22 @@
 package io.barnabas.chaos.manual;
 
+import static io.barnabas.chaos.manual.Machines.DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.chaos.manual.Procedure.Step;
+import io.barnabas.chaos.manual.site.Machine;
+import io.barnabas.chaos.manual.site.Symptom;
 import io.barnabas.cli.Barnabas;
 import io.barnabas.cli.shared.FileTree;
+import io.barnabas.net.node.Node;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +30,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -32,7 +42,6 @@ final class Operator {
 
     static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private static final String DATA = "/var/lib/barnabas";
     private static final Pattern ADVICE = Pattern.compile("'(barnabas [^']+)'");
     private static final Pattern QUESTION = Pattern.compile("Type (\\S+) to go on: $");
 
@@ -72,6 +81,63 @@ final class Operator {
             assertThat(result.exit()).as("%s: %s", line, result.text()).isZero();
         }
         return result;
+    }
+
+    /** Types the commands of a step on a machine. They must succeed, and print what the step shows. */
+    Result follow(int machine, Step step) throws IOException {
+        Result result = new Result(0, typeAll(machine, step));
+        assertShown(step, result);
+        return result;
+    }
+
+    /** Repeats a step on the first machine until it succeeds and prints what it shows. */
+    void followUntilShown(Step step) {
+        await().atMost(TIMEOUT).pollInSameThread().untilAsserted(() -> follow(1, step));
+    }
+
+    /** Follows a step that starts the nodes of some machines, and waits until they serve. The step may show their log. */
+    void followStart(Step step, int... nodes) throws Exception {
+        Logger startup = (Logger) LoggerFactory.getLogger(Node.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        startup.setLevel(Level.INFO);
+        startup.addAppender(log);
+        StringBuilder printed = new StringBuilder();
+        try {
+            for (int node : nodes) {
+                printed.append(typeAll(node, step));
+            }
+            machines.awaitServing();
+        } finally {
+            startup.detachAppender(log);
+            startup.setLevel(null);
+        }
+        log.list.forEach(event -> printed.append(event.getFormattedMessage()).append('\n'));
+        assertShown(step, new Result(0, printed.toString()));
+    }
+
+    private String typeAll(int machine, Step step) throws IOException {
+        StringBuilder printed = new StringBuilder();
+        for (String line : step.commands()) {
+            printed.append(on(machine, List.of(line)).text());
+        }
+        return printed.toString();
+    }
+
+    /** Fails unless a result has the lines that a step shows. */
+    void assertShown(Step step, Result result) {
+        step.assertShownIn(machines.asInManual(result.text()));
+    }
+
+    /** Repeats {@code status} until it fails with these texts and with the symptom that a recovery page starts with. */
+    Result awaitSymptom(String page, String... texts) throws IOException {
+        Symptom symptom = Symptom.of(page);
+        List<String> status = List.of("barnabas status");
+        await().atMost(TIMEOUT)
+                .pollInSameThread()
+                .untilAsserted(() -> symptom.assertIn(
+                        machines.asInManual(awaitFailure(status, texts).text())));
+        return awaitFailure(status, texts);
     }
 
     /** Types lines for which the machine does not matter. */
@@ -149,7 +215,8 @@ final class Operator {
 
     private String local(int machine, String word) {
         return switch (word) {
-            case "node.properties" -> machines.settings(machine).toString();
+            case "node.properties", Machine.SETTINGS ->
+                machines.settings(machine).toString();
             case "node1:9092" -> machines.bootstrap();
             default ->
                 word.replace("node1:" + DATA, machines.data(1).toString())

@@ -2,9 +2,10 @@ package io.barnabas.chaos.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.chaos.manual.site.Block;
+import io.barnabas.chaos.manual.site.ShownOutput;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,24 +17,35 @@ import java.util.List;
  */
 final class Procedure {
 
-    private static final String COMMAND_IN_STEP = " ".repeat(7);
-    private static final String FENCE_IN_STEP = " ".repeat(3) + "```";
-    private static final String COMMAND = " ".repeat(4);
+    private static final String FENCE = "```";
 
     private final Deque<Step> steps = new ArrayDeque<>();
-    private final List<String> otherCommands = new ArrayList<>();
 
-    private boolean isInOutput;
+    /** The language of the fenced block that is being read; empty outside of blocks. */
+    private String language = "";
 
-    /** @param output the lines of the step's fenced blocks, which show what its commands print */
-    record Step(String firstLine, List<String> commands, List<String> output) {}
+    /** @param output the lines of the step's {@code text} blocks, which show what its commands print */
+    record Step(String firstLine, List<String> commands, List<String> output) {
+
+        /** Fails unless a text has the lines that the step shows. */
+        void assertShownIn(String printed) {
+            assertThat(output).as("the output of '%s'", firstLine).isNotEmpty();
+            assertThat(new ShownOutput(String.join("\n", output)).missingFrom(printed))
+                    .as("a line that '%s' shows, but that is not in:%n%s", firstLine, printed)
+                    .isEmpty();
+        }
+    }
 
     private Procedure() {}
 
-    /** Reads a section of a page in {@code docs}. Tests run in their module's directory. */
+    /** Reads the section "Steps" of a page, whose path is relative to {@code docs}. */
+    static Procedure of(String page) throws IOException {
+        return of(page, "Steps");
+    }
+
     static Procedure of(String page, String heading) throws IOException {
         Procedure procedure = new Procedure();
-        Files.readAllLines(Path.of("../docs", page)).stream()
+        Files.readAllLines(Block.DOCS.resolve(page)).stream()
                 .dropWhile(line -> !line.equals("## " + heading))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
@@ -44,41 +56,33 @@ final class Procedure {
 
     private void read(String line) {
         String number = (steps.size() + 1) + ". ";
-        if (line.startsWith(FENCE_IN_STEP)) {
-            isInOutput = !isInOutput;
-        } else if (isInOutput) {
+        if (line.strip().startsWith(FENCE)) {
+            language = line.strip().substring(FENCE.length());
+        } else if (language.equals("sh")) {
+            steps.getLast().commands().add(line.strip());
+        } else if (language.equals("text")) {
             steps.getLast().output().add(line.strip());
         } else if (line.startsWith(number)) {
             steps.add(new Step(line.substring(number.length()), new ArrayList<>(), new ArrayList<>()));
-        } else if (line.startsWith(COMMAND_IN_STEP)) {
-            steps.getLast().commands().add(line.strip());
-        } else if (line.startsWith(COMMAND)) {
-            otherCommands.add(line.strip());
         }
     }
 
-    /** Takes the next step, and returns its commands. */
-    List<String> commands(String beginning) {
-        List<String> commands = step(beginning).commands();
-        assertThat(commands).as("commands of '%s'", beginning).isNotEmpty();
-        return commands;
+    /** Takes the next step, which has commands. */
+    Step step(String beginning) {
+        Step step = next(beginning);
+        assertThat(step.commands()).as("commands of '%s'", beginning).isNotEmpty();
+        return step;
     }
 
     /** Takes the next step, which has no commands: the test performs it directly. */
     void byHand(String beginning) {
-        assertThat(step(beginning).commands()).as("commands of '%s'", beginning).isEmpty();
+        assertThat(next(beginning).commands()).as("commands of '%s'", beginning).isEmpty();
     }
 
-    /** Takes the next step. */
-    Step step(String beginning) {
+    private Step next(String beginning) {
         Step step = steps.remove();
         assertThat(step.firstLine()).startsWith(beginning);
         return step;
-    }
-
-    /** Returns the commands that the section shows outside of its steps. */
-    List<String> otherCommands() {
-        return otherCommands;
     }
 
     /** Fails when a step was left out. */

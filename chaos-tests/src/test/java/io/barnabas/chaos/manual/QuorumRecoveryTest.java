@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.chaos.manual.Operator.Result;
+import io.barnabas.chaos.manual.site.TestsPage;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.FileTree;
 import io.barnabas.net.node.Node;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class QuorumRecoveryTest {
 
+    private static final String PAGE = "operate/recover/majority-lost.md";
     private static final String RECOVER = "barnabas quorum recover --config node.properties";
     private static final TopicPartition WIDE = new TopicPartition("wide", 0);
     private static final TopicPartition PAIR = new TopicPartition("pair", 0);
@@ -49,6 +51,7 @@ class QuorumRecoveryTest {
     }
 
     @Test
+    @TestsPage(PAGE)
     void twoOfFiveVotersBringTheClusterBack() throws Exception {
         machines = new Machines(directory, 5, Map.of("balance.mode", "off", "balance.interval.ms", "500"));
         operator = new Operator(machines);
@@ -67,12 +70,16 @@ class QuorumRecoveryTest {
                 .until(() -> operator.type(2, RECOVER + " --dry-run"), result -> result.exit() == 1);
         assertThat(older.text()).contains("node 1 has newer metadata");
 
-        Procedure steps = Procedure.of("operations.md", "When the metadata quorum is lost");
-        steps.byHand("Start all nodes that still have their disks");
+        Procedure steps = Procedure.of(PAGE);
+        // The lost machines are only switched off, since they are to come back later.
+        steps.byHand("Switch off or erase the lost machines");
+        steps.byHand("On every surviving machine, mount all disks and start the node");
         machines.start(2);
-        steps.byHand("Stop one of them");
+        steps.byHand("On node1, stop the node");
         machines.stop(1);
-        List<String> dryRun = steps.commands("On that node, look at");
+        // The plan differs from the page's, which is for three nodes and which ClusterRecoveryPagesIT compares.
+        List<String> dryRun =
+                steps.step("On node1, as the user that runs the node").commands();
         await().atMost(Operator.TIMEOUT)
                 .pollInSameThread()
                 .untilAsserted(() -> assertThat(operator.run(dryRun).text())
@@ -81,15 +88,15 @@ class QuorumRecoveryTest {
         assertThat(named(1, "metadata-")).noneMatch(path -> path.toString().contains("recover"));
 
         assertThat(operator.refused(RECOVER + " --wait 1ms").text()).contains("or repeat the command");
-        Result recovered = operator.run(steps.commands("Recover"));
+        Result recovered =
+                operator.run(steps.step("On node1, recover the cluster").commands());
         assertThat(recovered.text())
                 .contains("did not finish and will be repeated")
                 .contains("wide:0 continues with the replica on node 2, which ends at offset 10")
                 .contains("damaged:0 continues with the replica on node 2", "its unreadable records are lost")
                 .contains("group readers had read wide:0 up to offset 1000");
         assertThat(operator.refused(RECOVER).text()).contains("needs no recovery");
-        operator.run(steps.commands("Start the node"));
-        machines.awaitServing();
+        operator.followStart(steps.step("On node1, start the node"), 1);
 
         assertThat(wide.read()).isEqualTo(numbers(2 * COUNT));
         assertThat(pair.read()).isEqualTo(numbers(COUNT));
@@ -109,13 +116,13 @@ class QuorumRecoveryTest {
         assertThat(operator.type(4, RECOVER + " --yes").text()).contains("node 4 was excluded from its cluster");
 
         FileTree.delete(machines.data(3));
-        operator.on(3, steps.commands("Add nodes"));
+        operator.on(3, steps.step("On each replacement machine").commands());
         machines.awaitServing();
         await().atMost(Operator.TIMEOUT).untilAsserted(() -> {
             assertThat(pair.isr()).containsExactly(1, 2, 3);
             assertThat(gone.isr()).containsExactly(1, 2, 3);
         });
-        operator.repeat(steps.commands("Repeat this until"));
+        operator.followUntilShown(steps.step("On node1, repeat this command"));
         steps.end();
     }
 

@@ -9,8 +9,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.chaos.cluster.SmallDisk;
 import io.barnabas.chaos.manual.Machines.Port;
 import io.barnabas.chaos.manual.Operator.Result;
+import io.barnabas.chaos.manual.Procedure.Step;
+import io.barnabas.chaos.manual.site.Block;
+import io.barnabas.chaos.manual.site.Symptom;
+import io.barnabas.chaos.manual.site.TestsPage;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.FileTree;
+import io.barnabas.net.node.Node;
+import io.barnabas.net.node.settings.NodeConfig;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,8 +52,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class RecoveryProceduresTest {
 
-    private static final String TROUBLESHOOTING = "troubleshooting.md";
-    private static final String OPERATIONS = "operations.md";
+    private static final String DISK_FAILED = "operate/recover/disk-failed.md";
+    private static final String ONE_OF_SEVERAL_DISKS_FAILED = "operate/recover/one-of-several-disks-failed.md";
+    private static final String REPLICA_DAMAGED = "operate/recover/replica-damaged.md";
+    private static final String JOURNAL_DAMAGED = "operate/recover/journal-damaged.md";
+    private static final String DISK_FULL = "operate/recover/disk-full.md";
+    private static final String PARTITION_OFFLINE = "operate/recover/partition-offline.md";
+    private static final String ONLY_REPLICA_LOST = "operate/recover/only-replica-lost.md";
+    private static final String MAJORITY_LOST_BY_HAND = "operate/recover/majority-lost-by-hand.md";
+
+    /** The cluster id that the pages show, and tell the reader to replace. */
+    private static final String EXAMPLE_CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
+
     private static final List<String> STATUS = List.of("barnabas status");
     private static final int COUNT = 20;
 
@@ -98,46 +114,70 @@ class RecoveryProceduresTest {
         machines.awaitServing();
     }
 
-    private static void replaceDisk(int node) throws Exception {
-        Procedure steps = Procedure.of(TROUBLESHOOTING, "A disk was replaced");
-        steps.byHand("Stop the node, and mount the new disk");
+    /** Returns the last step, which succeeds only when no partition is offline. */
+    private static Step replaceDisk(int node) throws Exception {
+        Procedure steps = Procedure.of(DISK_FAILED);
+        steps.byHand("On node3, stop the node, and mount the new");
         machines.stop(node);
         emptyDisk(machines.data(node));
-        operator.on(node, steps.commands("Format the disk"));
-        operator.on(node, steps.commands("Start the node"));
-        machines.awaitServing();
-        assertThat(steps.commands("Repeat this until")).isEqualTo(STATUS);
+        Symptom symptom = Symptom.of(DISK_FAILED);
+        assertThatThrownBy(() -> Node.start(NodeConfig.read(machines.settings(node))))
+                .satisfies(failure -> symptom.assertIn(machines.asInManual(failure.getMessage())));
+        operator.follow(node, steps.step("On node3, format the disk"));
+        operator.followStart(steps.step("On node3, start the node"), node);
+        Step status = steps.step("On node1, repeat this command");
+        assertThat(status.commands()).isEqualTo(STATUS);
         steps.end();
+        return status;
     }
 
-    /** Returns the output of {@code recover}. */
-    private static Result recoverOfflinePartition() throws Exception {
-        Procedure steps = Procedure.of(TROUBLESHOOTING, "A partition is offline");
-        operator.awaitFailure(steps.commands("Find the cause"), "orders:0", "partition recover");
-        steps.byHand("Bring back what can be brought back");
-        Result recovered = operator.run(steps.commands("Recover the partition"));
-        steps.byHand("Run the commands that `recover` has printed");
-        for (String move : recovered.commands()) {
-            operator.run(move);
+    /**
+     * Returns the output of {@code recover}.
+     *
+     * @param isAsShown whether the situation is the one whose output the page shows: three damaged replicas
+     */
+    private static Result recoverOfflinePartition(boolean isAsShown) throws Exception {
+        Procedure steps = Procedure.of(PARTITION_OFFLINE);
+        operator.awaitFailure(STATUS, "orders:0", "partition recover");
+        steps.byHand("Bring back every replica");
+        Step dryRun = steps.step("On node1, see what each replica holds");
+        Step recover = steps.step("On node1, recover the partition");
+        Step addReplicas = steps.step("On node1, run the commands that `recover` printed");
+        Result recovered;
+        if (isAsShown) {
+            operator.awaitSymptom(PARTITION_OFFLINE);
+            operator.follow(1, dryRun);
+            recovered = operator.follow(1, recover);
+            assertThat(recovered.commands()).map(String::strip).isEqualTo(addReplicas.commands());
+            operator.follow(1, addReplicas);
+        } else {
+            operator.run(dryRun.commands());
+            recovered = operator.run(recover.commands());
+            for (String move : recovered.commands()) {
+                operator.run(move);
+            }
         }
-        operator.repeat(steps.commands("Repeat this until"));
+        operator.followUntilShown(steps.step("On node1, repeat this command"));
         steps.end();
         return recovered;
     }
 
     @Test
+    @TestsPage(DISK_FAILED)
     void aReplacedDiskGetsItsReplicasBackAndAnOnlyReplicaIsRecovered() throws Exception {
         Records replicated = Records.create(machines, "payments", COUNT, 3, 1, 2);
         Records single = Records.create(machines, "orders", COUNT, 3);
 
-        replaceDisk(3);
+        Step lastStep = replaceDisk(3);
 
         Result status = operator.awaitFailure(STATUS, "partition recover");
         Result repair = operator.refused("barnabas partition repair orders:0 --node 3");
         assertThat(repair.advice("partition recover"))
                 .isEqualTo(status.advice("partition recover"))
                 .isEqualTo("barnabas partition recover orders:0");
-        assertThat(recoverOfflinePartition().text()).contains("all records of the partition will be permanently LOST");
+        assertThat(recoverOfflinePartition(false).text())
+                .contains("all records of the partition will be permanently LOST");
+        operator.followUntilShown(lastStep);
         single.write(100, 101, 0);
         assertThat(single.read()).containsExactly(100);
         assertThat(replicated.isr()).containsExactly(1, 2, 3);
@@ -158,23 +198,29 @@ class RecoveryProceduresTest {
     }
 
     @Test
+    @TestsPage(ONE_OF_SEVERAL_DISKS_FAILED)
     void aReplacedDiskOfSeveralIsFilledByRepair() throws Exception {
-        Path second = machines.home(2).resolve("second");
+        Path second = machines.home(2).resolve("disk2");
         machines.stop(2);
-        machines.edit(2, "log.dirs=data", "log.dirs=data,second");
+        machines.edit(2, "log.dirs=data", "log.dirs=data,disk2");
         startAll(2);
         Records orders = Records.create(machines, "orders", COUNT, 1, 2, 3);
         moveToDirectory(second);
 
-        Procedure steps = Procedure.of(TROUBLESHOOTING, "One of several disks was replaced");
-        steps.byHand("Stop the node, and mount the new disk");
         machines.stop(2);
         emptyDisk(second);
-        operator.on(2, steps.commands("Format the disk"));
-        operator.on(2, steps.commands("Start the node"));
-        machines.awaitServing();
-        operator.awaitFailure(steps.commands("List the replicas"), "partition repair orders:0 --node 2");
-        operator.run(steps.commands("Copy each of them"));
+        startAll(2);
+        operator.awaitSymptom(ONE_OF_SEVERAL_DISKS_FAILED);
+
+        Procedure steps = Procedure.of(ONE_OF_SEVERAL_DISKS_FAILED);
+        steps.byHand("On node2, stop the node, and mount the new");
+        machines.stop(2);
+        operator.follow(2, steps.step("On node2, format the new disk"));
+        operator.followStart(steps.step("On node2, start the node"), 2);
+        Step list = steps.step("On node1, list the replicas");
+        operator.assertShown(list, operator.awaitFailure(list.commands(), "partition repair orders:0 --node 2"));
+        operator.follow(1, steps.step("On node1, copy each of these replicas"));
+        operator.followUntilShown(steps.step("On node1, check the result"));
         steps.end();
 
         assertThat(orders.isr()).containsExactly(1, 2, 3);
@@ -186,27 +232,29 @@ class RecoveryProceduresTest {
         moveToDirectory(second);
         machines.stop(2);
         FileTree.delete(second);
-        machines.edit(2, "log.dirs=data,second", "log.dirs=data");
+        machines.edit(2, "log.dirs=data,disk2", "log.dirs=data");
         startAll(2);
-        recoverOfflinePartition();
+        recoverOfflinePartition(false);
         single.write(100, 101, 0);
         assertThat(single.read()).containsExactly(100);
     }
 
     @Test
+    @TestsPage(REPLICA_DAMAGED)
     void aDamagedReplicaIsRepaired() throws Exception {
         Records orders = Records.create(machines, "orders", COUNT, 1, 2, 3);
         machines.stop(2);
         Files.delete(orders.segment(2));
         startAll(2);
 
-        Procedure steps = Procedure.of(TROUBLESHOOTING, "A replica is damaged");
-        Result status = operator.awaitFailure(steps.commands("Find the replica"), "partition repair");
+        Procedure steps = Procedure.of(REPLICA_DAMAGED);
+        Result status = operator.awaitSymptom(REPLICA_DAMAGED, "partition repair");
         assertThat(operator.refused("barnabas partition recover orders:0 --yes").text())
                 .contains("has a leader and can commit");
-        List<String> repair = steps.commands("Replace it by a copy");
-        assertThat(repair).containsExactly(status.advice("partition repair"));
-        operator.run(repair);
+        Step repair = steps.step("On node1, run the command that `status` advises");
+        assertThat(repair.commands()).containsExactly(status.advice("partition repair"));
+        operator.follow(1, repair);
+        operator.followUntilShown(steps.step("On node1, check the result"));
         steps.end();
 
         assertThat(orders.isr()).containsExactly(1, 2, 3);
@@ -222,6 +270,7 @@ class RecoveryProceduresTest {
     }
 
     @Test
+    @TestsPage(JOURNAL_DAMAGED)
     void allStoppedReplicasOfANodeAreRepairedByOneCommand() throws Exception {
         Records orders = Records.create(machines, "orders", COUNT, 1, 2, 3);
         operator.run("barnabas topic create wide --partitions 12 --replication-factor 3");
@@ -231,14 +280,15 @@ class RecoveryProceduresTest {
         FileTree.delete(machines.data(2).resolve("replicas"));
         startAll(2);
 
-        Procedure steps = Procedure.of(TROUBLESHOOTING, "A journal is damaged or lost");
-        Result status = operator.awaitFailure(steps.commands("Find the node"), "partition repair --all");
-        List<String> repair = steps.commands("Replace all its stopped replicas");
-        assertThat(repair).containsExactly(status.advice("partition repair"));
+        Procedure steps = Procedure.of(JOURNAL_DAMAGED);
+        Result status = operator.awaitFailure(STATUS, "partition repair --all");
+        Step repair = steps.step("On node1, replace all stopped replicas");
+        assertThat(repair.commands()).containsExactly(status.advice("partition repair"));
         assertThat(operator.json("barnabas partition repair orders --node 2 --dry-run", 0)
                         .findValuesAsText("outcome"))
                 .containsExactly("planned");
-        assertThat(operator.run(repair).text()).contains("Node 2 has copied 13 replicas");
+        assertThat(operator.follow(1, repair).text()).contains("Node 2 has copied 13 replicas");
+        operator.followUntilShown(steps.step("On node1, check the result"));
         steps.end();
 
         assertThat(orders.isr()).containsExactly(1, 2, 3);
@@ -246,6 +296,7 @@ class RecoveryProceduresTest {
     }
 
     @Test
+    @TestsPage(PARTITION_OFFLINE)
     void whenAllReplicasAreDamagedTheOneWithTheMostRecordsContinues() throws Exception {
         Records orders = Records.create(machines, "orders", COUNT, 1, 2, 3);
         machines.stopAll();
@@ -279,13 +330,14 @@ class RecoveryProceduresTest {
         assertThat(planned.get("outcome").asText()).isEqualTo("planned");
         assertThat(planned.get("node").intValue()).isEqualTo(2);
         assertThat(planned.at("/replicas/1/lostOffsets").intValue()).isOne();
-        assertThat(recoverOfflinePartition().text()).contains("orders:0 is led by node 2");
+        assertThat(recoverOfflinePartition(true).text()).contains("orders:0 is led by node 2");
 
         assertThat(orders.read()).hasSize(COUNT - 1).doesNotContain(7);
         assertThat(orders.isr()).containsExactly(1, 2, 3);
     }
 
     @Test
+    @TestsPage(MAJORITY_LOST_BY_HAND)
     void aLostMetadataQuorumAndItsPartitionsComeBackFromOneDisk() throws Exception {
         Records orders = Records.create(machines, "orders", COUNT, 3, 2, 1);
         Records damaged = Records.create(machines, "damaged", COUNT, 1, 2, 3);
@@ -298,45 +350,42 @@ class RecoveryProceduresTest {
                 .ignoreExceptions()
                 .until(() -> Files.exists(new Records(machines, "wide", 11).segment(1)));
 
-        Procedure steps = Procedure.of(OPERATIONS, "Recovering the metadata quorum by hand");
-        steps.byHand("Stop all nodes");
+        Procedure steps = Procedure.of(MAJORITY_LOST_BY_HAND);
+        steps.byHand("On every machine, stop the node");
         machines.stopAll();
         emptyDisk(machines.data(2));
         emptyDisk(machines.data(3));
         damaged.damage(1, 7);
-        assertThat(operator.on(1, steps.commands("If several voters are left")).text())
+        assertThat(operator.follow(1, steps.step("On each surviving voter")).text())
                 .contains("log_");
-        String clusterId = operator.on(1, steps.commands("On the chosen voter"))
+        String clusterId = operator.follow(1, steps.step("On node1, the chosen voter"))
                 .text()
                 .strip()
                 .replace("cluster.id=", "");
-        List<String> prepare = steps.commands("On each voter that has lost its files").stream()
-                .map(line -> line.replace("CLUSTER_ID", clusterId))
-                .toList();
-        operator.on(2, prepare);
-        operator.on(3, prepare);
-        List<String> start = steps.commands("Start all nodes");
-        for (int node = 1; node <= 3; node++) {
-            operator.on(node, start);
-        }
-        machines.awaitServing();
+        Step prepare = steps.step("On node2 and node3, format the new disk");
+        prepare.commands().replaceAll(line -> line.replace(EXAMPLE_CLUSTER_ID, clusterId));
+        operator.follow(2, prepare);
+        operator.on(3, prepare.commands());
+        operator.followStart(steps.step("On every machine, start the node"), 1, 2, 3);
         Result status = operator.awaitFailure(STATUS, "partition recover");
-        assertThat(operator.run("barnabas partition recover gone").commands())
+        Result recoveredGone = operator.run("barnabas partition recover gone");
+        assertThat(recoveredGone.commands())
                 .as("the name of a topic selects only its partitions")
                 .containsExactly("  barnabas topic alter gone --replication-factor 2");
-        List<String> recover = steps.commands("When all nodes serve");
-        assertThat(status.text()).contains("'" + recover.getFirst() + "'");
-        Result recovered = operator.run(recover);
+        Step recover = steps.step("On node1, when all nodes serve");
+        assertThat(status.text()).contains("'" + recover.commands().getFirst() + "'");
+        Result recovered = operator.follow(1, recover);
         orders.write(COUNT, COUNT + 1, 0);
         new Records(machines, "wide", 11).write(0, 1, 0);
-        steps.byHand("Run the commands that `recover` has printed");
+        steps.byHand("On node1, run the commands that `recover` printed");
         assertThat(recovered.commands())
                 .containsExactlyInAnyOrder(
                         "  barnabas topic alter damaged --replication-factor 3",
                         "  barnabas topic alter orders --replication-factor 3",
                         "  barnabas topic alter wide --replication-factor 3");
         operator.run(recovered.commands());
-        operator.repeat(steps.commands("Repeat this until"));
+        operator.run(recoveredGone.commands());
+        operator.followUntilShown(steps.step("On node1, repeat this command"));
         steps.end();
 
         assertThat(orders.read()).isEqualTo(numbers(0, COUNT + 1));
@@ -355,21 +404,28 @@ class RecoveryProceduresTest {
         orders.write(30, 40, 300_000, Instant.parse("2026-11-02T00:00:00Z").toEpochMilli());
         smallDisk.orElseThrow().fill();
         orders.write(40, 50, 300_000, Instant.parse("2026-11-02T00:00:00Z").toEpochMilli());
-        operator.awaitFailure(STATUS, "node 2");
+        operator.awaitSymptom(DISK_FULL, "node 2");
         return orders;
     }
 
     private static void makeRoom(boolean byTrim) throws Exception {
         try {
-            Procedure steps = Procedure.of(TROUBLESHOOTING, "A disk is full");
-            assertThat(operator.run(steps.commands("Find the largest replicas")).text())
+            Procedure steps = Procedure.of(DISK_FULL);
+            assertThat(operator.follow(1, steps.step("On node1, find the largest replicas"))
+                            .text())
                     .contains("orders");
-            List<String> move = steps.commands("Make room");
-            operator.run(byTrim ? steps.otherCommands() : move);
+            Step move = steps.step("Free space without losing records");
+            if (byTrim) {
+                Procedure trim = Procedure.of(DISK_FULL, "Delete old records instead");
+                operator.follow(1, trim.step("On node1, check what would be deleted"));
+                operator.follow(1, trim.step("On node1, delete the records"));
+                trim.end();
+            } else {
+                operator.follow(1, move);
+            }
             machines.stop(2);
-            operator.on(2, steps.commands("Restart the node"));
-            machines.awaitServing();
-            operator.repeat(steps.commands("Repeat this until"));
+            operator.followStart(steps.step("On node2, restart the node"), 2);
+            operator.followUntilShown(steps.step("On node1, repeat this command"));
             steps.end();
         } finally {
             smallDisk.orElseThrow().free();
@@ -377,6 +433,7 @@ class RecoveryProceduresTest {
     }
 
     @Test
+    @TestsPage(DISK_FULL)
     void aFullDiskIsRelievedByAMoveWithoutLosingRecords() throws Exception {
         Records orders = fillDisk(2, 1);
         makeRoom(false);
@@ -385,6 +442,7 @@ class RecoveryProceduresTest {
     }
 
     @Test
+    @TestsPage(DISK_FULL)
     void aFullDiskIsRelievedByDeletingOldRecords() throws Exception {
         Records orders = fillDisk(1, 2, 3);
         makeRoom(true);
@@ -398,19 +456,16 @@ class RecoveryProceduresTest {
         String before = machines.address(3, Port.METADATA);
         String after = machines.address(3, Port.OTHER_METADATA);
 
-        Procedure steps = Procedure.of(OPERATIONS, "Changing the address of a node");
-        steps.byHand("Stop the node");
         machines.stop(3);
-        steps.byHand("Put the new address");
         machines.edit(3, before, after);
-        operator.on(3, steps.commands("Start the node"));
-        machines.awaitServing();
-        steps.end();
+        startAll(3);
 
         // The steps that earlier releases need still work.
-        assertThat(steps.otherCommands())
-                .containsExactly("barnabas quorum remove-voter 3", "barnabas quorum add-voter 3");
-        operator.run(steps.otherCommands());
+        List<String> renewVote = List.of("barnabas quorum remove-voter 3", "barnabas quorum add-voter 3");
+        assertThat(Files.readString(Block.DOCS.resolve("operate/change-a-node-address.md"))
+                        .replaceAll("\\s+", " "))
+                .containsSubsequence(renewVote);
+        operator.run(renewVote);
         machines.stop(2);
         operator.run("barnabas topic create needs-the-vote-of-node-3 --replication-factor 2");
         orders.write(COUNT, COUNT + 1, 0);
@@ -462,25 +517,23 @@ class RecoveryProceduresTest {
     /** The last test, since node 3 leaves the cluster. */
     @Test
     @Order(Integer.MAX_VALUE)
+    @TestsPage(ONLY_REPLICA_LOST)
     void aNodeThatIsGoneIsReplacedAndItsOnlyReplicaIsGivenUp() throws Exception {
         Records replicated = Records.create(machines, "payments", COUNT, 3, 1, 2);
         Records single = Records.create(machines, "orders", COUNT, 3);
         machines.stop(3);
 
-        Procedure steps = Procedure.of(OPERATIONS, "Replacing a voter");
-        steps.byHand("On the new machine");
         machines.writeSettings(4);
-        operator.on(4, steps.commands("Format its directories and start it"));
-        machines.awaitServing();
+        operator.on(4, List.of("barnabas quorum format --config node.properties --join node1:9092"));
+        startAll(4);
         await().atMost(Operator.TIMEOUT)
                 .until(() -> operator.run("barnabas quorum status").text().contains("listener"));
-        List<String> decommission = steps.commands("When the new node serves");
+        List<String> decommission = List.of("barnabas node decommission 3 --dry-run", "barnabas node decommission 3");
         for (String line : decommission) {
             assertThat(operator.refused(line).text()).contains("orders:0 cannot commit");
         }
         giveUpOnlyReplica();
         operator.run(decommission);
-        steps.end();
 
         operator.repeat(STATUS);
         assertThat(operator.run("barnabas quorum status").text()).doesNotContain("listener");
@@ -495,13 +548,19 @@ class RecoveryProceduresTest {
         assertThat(all.text()).contains("orders:0 is waiting for node 3");
         Result lost = operator.refused(all.advice("partition recover --all"));
 
-        Procedure steps = Procedure.of(TROUBLESHOOTING, "The only replica was on a node that is gone");
-        List<String> move = steps.commands("Give the partition a new, empty replica");
-        assertThat(move).containsExactly(lost.advice("partition move"));
-        operator.run(move);
-        List<String> recover = steps.commands("Give up the lost replica");
-        assertThat(recover).containsExactly(lost.advice("partition recover"));
-        operator.repeat(recover);
+        operator.awaitSymptom(ONLY_REPLICA_LOST);
+        Procedure steps = Procedure.of(ONLY_REPLICA_LOST);
+        Step move = steps.step("On node1, give the partition a new, empty replica");
+        assertThat(move.commands()).containsExactly(lost.advice("partition move"));
+        operator.follow(1, move);
+        Step recover = steps.step("On node1, discard the lost replica");
+        assertThat(recover.commands()).containsExactly(lost.advice("partition recover"));
+        operator.assertShown(
+                recover,
+                await().atMost(Operator.TIMEOUT)
+                        .pollInSameThread()
+                        .until(() -> operator.type(1, recover.commands().getFirst()), result -> result.exit() == 0));
+        operator.followUntilShown(steps.step("On node1, check that the partition has a leader"));
         steps.end();
     }
 }

@@ -1,0 +1,103 @@
+package io.barnabas.chaos.manual.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.chaos.manual.site.Job;
+import io.barnabas.chaos.manual.site.Machine;
+import io.barnabas.chaos.manual.site.Site;
+import io.barnabas.chaos.manual.site.SiteExtension;
+import io.barnabas.chaos.manual.site.Symptom;
+import io.barnabas.chaos.manual.site.TestsPage;
+import io.barnabas.chaos.manual.site.Walk;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Follows the recovery pages for failures of one node of three, none of which may lose a record. */
+@Tag("manual")
+@ExtendWith(SiteExtension.class)
+class NodeRecoveryPagesIT {
+
+    private static final String NODE_DOWN = "operate/recover/node-down.md";
+    private static final String JOURNAL_DAMAGED = "operate/recover/journal-damaged.md";
+    private static final String METADATA_LOST = "operate/recover/metadata-lost-on-a-node.md";
+    private static final String CLONED_NODE = "operate/recover/cloned-node.md";
+    private static final String STATUS = "barnabas status";
+
+    @Test
+    @TestsPage({NODE_DOWN, JOURNAL_DAMAGED, METADATA_LOST, CLONED_NODE})
+    void singleNodesFailAndNoRecordIsLost(Site site) throws IOException {
+        site.cluster("node1", "node2", "node3");
+        Machine node1 = site.machine("node1");
+        node1.run("barnabas topic create orders --partitions 13; seq 100 | barnabas produce orders");
+
+        crashNode(site);
+        loseJournal(site);
+        damageMetadata(site);
+        cloneNode(site);
+
+        assertThat(node1.run("barnabas tail orders --from beginning --no-follow --format '%v\\n' | sort -n"))
+                .isEqualTo(node1.run("seq 200"));
+    }
+
+    private static void crashNode(Site site) throws IOException {
+        site.machine("node3").kill();
+        Symptom.of(NODE_DOWN).awaitFrom(site.machine("node1"), STATUS);
+
+        Walk page = site.open(NODE_DOWN);
+        page.next("node start").inBackgroundOn("node3");
+        page.next("status").repeated().on("node1");
+    }
+
+    private static void loseJournal(Site site) throws IOException {
+        Machine node2 = site.machine("node2");
+        site.machine("node1").run("seq 101 200 | sed 's/.*/&:&/' | barnabas produce orders --key-separator :");
+        node2.kill();
+        node2.run("rm -r /var/lib/barnabas/journal");
+        node2.startNode();
+        Symptom.of(JOURNAL_DAMAGED).awaitFrom(site.machine("node1"), STATUS);
+
+        Walk page = site.open(JOURNAL_DAMAGED);
+        page.next("partition repair").on("node1");
+        page.next("status").repeated().on("node1");
+    }
+
+    private static void damageMetadata(Site site) throws IOException {
+        Machine node2 = site.machine("node2");
+        node2.stop();
+        node2.run("rm /var/lib/barnabas/metadata/*/current/log_*");
+
+        Walk page = site.open(METADATA_LOST);
+        Job node = page.next("node start").inBackgroundOn("node2");
+        Symptom.of(METADATA_LOST).assertIn(node.output());
+        Site.await().until(() -> node.output().contains("votes in the metadata quorum again"));
+        page.next("quorum status").repeated().anyNumbers().on("node1");
+        node2.run("test -d /var/lib/barnabas/metadata-damaged");
+        page.next("metadata-damaged").repeated().on("node2");
+    }
+
+    private static void cloneNode(Site site) throws IOException {
+        Machine original = site.machine("node3");
+        Machine clone = site.machine("node4");
+        original.stop();
+        clone.run(
+                "rsync -a node3:/var/lib/barnabas /var/lib/; rsync -a node3:/etc/barnabas /etc/; sed -i s/node3/node4/g "
+                        + Machine.SETTINGS);
+        original.startNode();
+        original.await("curl --silent --fail http://127.0.0.1:9090/health/ready");
+        Job duplicate = clone.startNode();
+        assertThat(duplicate.exitCode()).isNotZero();
+        Symptom.of(CLONED_NODE).assertIn(duplicate.output());
+
+        Walk page = site.open(CLONED_NODE);
+        page.next("status").repeated().on("node1");
+        original.stop();
+        page.next("quorum format").on("node4");
+        page.next("node start").inBackgroundOn("node4");
+        page.next("status").repeated().on("node1");
+        assertThat(site.machine("node1").run("barnabas node list"))
+                .contains("node4")
+                .doesNotContain("node3");
+    }
+}

@@ -1,0 +1,35 @@
+package io.barnabas.chaos.manual.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The output or log line by which a reader recognises a failure: the first block of a recovery page. */
+public record Symptom(String page, ShownOutput shown) {
+
+    private static final Pattern FIRST_BLOCK = Pattern.compile("```(\\w*)\n(.*?)```", Pattern.DOTALL);
+
+    /** Reads the symptom of a page, whose path is relative to {@link Block#DOCS}. */
+    public static Symptom of(String page) throws IOException {
+        Matcher block = FIRST_BLOCK.matcher(Files.readString(Block.DOCS.resolve(page)));
+        assertThat(block.find() && block.group(1).equals("text"))
+                .as("%s starts with a block of output", page)
+                .isTrue();
+        return new Symptom(page, new ShownOutput(block.group(2)));
+    }
+
+    /** Fails unless a text shows the symptom. Its numbers, such as offsets and counts, may differ. */
+    public void assertIn(String printed) {
+        assertThat(shown.missingFrom(printed, true))
+                .as("a line of the symptom in %s that is not in:%n%s", page, printed)
+                .isEmpty();
+    }
+
+    /** Repeats a script until its output shows the symptom, whatever its exit code. */
+    public void awaitFrom(Machine machine, String script) {
+        Site.await().untilAsserted(() -> assertIn(machine.run(script + " || true")));
+    }
+}
