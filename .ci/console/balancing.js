@@ -76,8 +76,9 @@ async function withFewerRights(browser, faults) {
 /** No command founds a cluster at an earlier level, so the node's answer is changed on its way. */
 async function beforeTheUpgrade({ page, see, button, go }) {
   const versions = '**/kafka/API_VERSIONS*'
+  const { newest } = await page.evaluate(() => import('./api.js').then(api => api.featureLevels()))
   await page.route(versions, route => route.fulfill({ json: {
-    supportedFeatures: [{ name: 'barnabas.metadata.version', maxVersion: 7 }],
+    supportedFeatures: [{ name: 'barnabas.metadata.version', maxVersion: newest }],
     finalizedFeatures: [{ name: 'barnabas.metadata.version', maxVersionLevel: 6 }]
   } }))
   await page.reload()
