@@ -2,6 +2,7 @@ package io.barnabas.chaos.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.chaos.manual.site.Block;
 import io.barnabas.cli.Barnabas;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,13 +62,16 @@ class CommandLinesTest {
         }
         List<Shown> shown = new ArrayList<>();
         for (Path page : pages) {
-            String name = page.getFileName().toString();
+            String name = Block.DOCS.relativize(page).toString();
             String text = Files.readString(page);
-            text.replaceAll("\\\\\\n\\s*", "")
-                    .lines()
-                    .filter(line ->
-                            line.startsWith("    ") || line.startsWith("  barnabas ") || line.startsWith("  echo "))
-                    .forEach(line -> shown.add(new Shown(name, line.strip(), true)));
+            for (Block block : Block.of(name)) {
+                if (block.isCommands()) {
+                    block.text()
+                            .replaceAll("\\\\\\n\\s*", "")
+                            .lines()
+                            .forEach(line -> shown.add(new Shown(block.place(), line.strip(), true)));
+                }
+            }
             Matcher inline = INLINE.matcher(text.replaceAll("\\s*\\n\\s*", " "));
             while (inline.find()) {
                 shown.add(new Shown(name, inline.group(1), false));

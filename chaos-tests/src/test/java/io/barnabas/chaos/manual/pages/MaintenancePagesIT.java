@@ -8,7 +8,6 @@ import io.barnabas.chaos.manual.site.SiteExtension;
 import io.barnabas.chaos.manual.site.TestsPage;
 import io.barnabas.chaos.manual.site.Walk;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,7 +22,7 @@ class MaintenancePagesIT {
     @Test
     @TestsPage({"operate/change-replication-factor.md", "operate/restart-nodes.md", "operate/change-a-node-address.md"})
     void aTopicIsReplicatedAndItsNodesRestart(Site site) throws IOException {
-        site.cluster("http.listener=0.0.0.0:9090", List.of("node1", "node2", "node3"));
+        site.cluster("node1", "node2", "node3");
         Machine node1 = site.machine("node1");
         node1.run("barnabas topic create orders --partitions 3 --replication-factor 1");
         node1.run("seq 1000 | barnabas produce orders");

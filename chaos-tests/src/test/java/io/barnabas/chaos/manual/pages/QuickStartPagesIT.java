@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the quick start. */
+/** Runs the pages with which a new user begins. */
 @Tag("manual")
 @ExtendWith(SiteExtension.class)
 class QuickStartPagesIT {
@@ -43,5 +43,39 @@ class QuickStartPagesIT {
         machine.inBackground("./barnabas start");
         assertThat(machine.await("barnabas status")).contains("3 nodes");
         assertThat(machine.run("barnabas get orders alice")).contains("one tea");
+    }
+
+    @Test
+    @TestsPage({"operate/grow-with-start.md", "use/connect-a-client.md"})
+    void kcatWritesToOneNodeWhoseRecordsThenGetThreeReplicas(Site site) throws IOException {
+        Walk page = site.open("operate/grow-with-start.md");
+        page.next("start").inBackgroundOn("node1");
+        assertThat(site.open("use/connect-a-client.md").next("kcat").on("node1"))
+                .contains("two coffees");
+        Commands join = page.next("--join").anyNumbers();
+        join.inBackgroundOn("node1");
+        join.inBackgroundOn("node1");
+        page.restOn("node1");
+
+        assertThat(site.machine("node1").await("barnabas status")).contains("3 nodes");
+    }
+
+    @Test
+    @TestsPage("start/from-kafka.md")
+    void aNodeRunsWithTheSettingsOfABroker(Site site) throws IOException {
+        Machine machine = site.machine("node1");
+        machine.write("server.properties", """
+                process.roles=broker,controller
+                node.id=1
+                controller.quorum.voters=1@localhost:9093
+                listeners=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093
+                controller.listener.names=CONTROLLER
+                log.dirs=/var/lib/barnabas
+                num.io.threads=8
+                """);
+
+        site.open("start/from-kafka.md").next("server.properties").inBackgroundOn("node1");
+
+        assertThat(machine.await("barnabas status")).contains("1 node");
     }
 }

@@ -8,7 +8,6 @@ import io.barnabas.chaos.manual.site.SiteExtension;
 import io.barnabas.chaos.manual.site.TestsPage;
 import io.barnabas.chaos.manual.site.Walk;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -47,7 +46,7 @@ class SchemaPagesIT {
     @TestsPage("use/import-schemas.md")
     void importedSchemasKeepTheirIds(Site site) throws IOException {
         // A Barnabas node stands in for the other registry.
-        site.cluster("schema.registry.listener=0.0.0.0:8081", List.of("old-kafka"));
+        site.cluster("old-kafka");
         site.machine("old-kafka").run("""
                 echo '"string"' >key.avsc
                 echo '{"type": "record", "name": "Order", "fields": [{"name": "id", "type": "long"}]}' >order.avsc

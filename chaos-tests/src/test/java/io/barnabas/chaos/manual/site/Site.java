@@ -100,6 +100,8 @@ public final class Site {
                                     "advertised.listeners=PLAINTEXT://" + name + ":9092",
                                     "quorum.voters=" + voters,
                                     "raft.listener=0.0.0.0:9192",
+                                    "http.listener=0.0.0.0:9090",
+                                    "schema.registry.listener=0.0.0.0:8081",
                                     "log.dirs=/var/lib/barnabas",
                                     "default.replication.factor=" + Math.min(3, names.size()),
                                     "insecure.listeners=true",

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a metadata backup. The names of the components are those in the JSON, so none may change; {@code docs/backup.md}
- * describes them.
+ * One line of a metadata backup. The names of the components are those in the JSON, so none may change;
+ * {@code docs/reference/backups.md} describes them.
  */
 public sealed interface BackupEntry {
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The machines are separate, and a page that is wrong fails its test. */
 @Tag("manual")
 @ExtendWith(SiteExtension.class)
-class SiteTest {
+class SitePagesIT {
 
     @Test
     void machinesShareOnlyTheirNetworkAndOneDirectory(Site site) {

@@ -1,0 +1,188 @@
+package io.barnabas.chaos.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.barnabas.chaos.manual.site.Block;
+import io.barnabas.chaos.manual.site.TestsPage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Checks the Markdown files of the checkout: their links, the citations of them, and that tests run the task pages. */
+class PagesTest {
+
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path DOCS = ROOT.resolve("docs");
+    private static final Set<String> NOT_SOURCES = Set.of("target", ".git", "node_modules", "chaos-runs");
+
+    private static final Pattern LINK = Pattern.compile("(?:href|src)=\"(?!https?:)([^\"#]*)(?:#([^\"]*))?\"");
+    private static final Pattern CITATION = Pattern.compile("(?<![\\w/-])(?:\\.\\./)*(docs/[\\w/-]+\\.md)");
+
+    /** The task pages that need more than the test machines have, each with the check that covers its subject. */
+    private static final Map<String, String> CHECKED_ELSEWHERE = Map.of(
+            "operate/install-debian.md", ".ci/containers/deb/check",
+            "operate/containers.md", ".ci/containers/compose-files/check",
+            "operate/kubernetes.md", ".ci/containers/rollout/check",
+            "use/test-with-real-nodes.md", ".ci/containers/testcontainers/check");
+
+    private static final List<Path> FILES = new ArrayList<>();
+    private static final Map<Path, String> PAGES = new HashMap<>();
+
+    @BeforeAll
+    static void readTheCheckout() throws IOException {
+        FILES.add(ROOT.resolve("README.md"));
+        for (String top : List.of(
+                "docs", ".ci", ".github", "conf", "metadata-quorum", "partition-log", "net", "cli", "chaos-tests")) {
+            Files.walkFileTree(ROOT.resolve(top), new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                    return NOT_SOURCES.contains(directory.getFileName().toString())
+                            ? FileVisitResult.SKIP_SUBTREE
+                            : FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    if (attributes.isRegularFile()) {
+                        FILES.add(file);
+                    }
+                    return FileVisitResult.CONTINUE;
+                }
+            });
+        }
+        var extensions = List.of(TablesExtension.create(), HeadingAnchorExtension.create());
+        Parser parser = Parser.builder().extensions(extensions).build();
+        HtmlRenderer renderer = HtmlRenderer.builder().extensions(extensions).build();
+        for (Path file : FILES) {
+            if (file.toString().endsWith(".md")) {
+                PAGES.put(file, renderer.render(parser.parse(Files.readString(file))));
+            }
+        }
+    }
+
+    @Test
+    void everyLinkLeadsToAFileAndASectionThatExist() {
+        List<String> broken = new ArrayList<>();
+        PAGES.forEach((page, html) -> {
+            for (MatchResult link : LINK.matcher(html).results().toList()) {
+                Path target = link.group(1).isEmpty()
+                        ? page
+                        : page.resolveSibling(link.group(1)).normalize();
+                if (!Files.exists(target)
+                        || (link.group(2) != null
+                                && !PAGES.getOrDefault(target, "").contains("id=\"" + link.group(2) + "\""))) {
+                    broken.add(ROOT.relativize(page) + ": " + link.group());
+                }
+            }
+        });
+
+        assertThat(PAGES).hasSizeGreaterThan(50);
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void everyPageThatAMessageOrCommentCitesExists() throws IOException {
+        Map<String, String> cited = new HashMap<>();
+        for (Path file : FILES) {
+            CITATION.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    .results()
+                    .forEach(found -> cited.put(ROOT.relativize(file) + ": " + found.group(1), found.group(1)));
+        }
+
+        assertThat(cited).containsValue("docs/operate/recover/majority-lost.md");
+        cited.values().removeIf(page -> Files.exists(ROOT.resolve(page)));
+        assertThat(cited.keySet()).isEmpty();
+    }
+
+    @Test
+    void everyPictureIsShownOnAPage() {
+        String html = String.join("", PAGES.values());
+
+        assertThat(FILES.stream().filter(file -> file.startsWith(DOCS.resolve("images"))))
+                .isNotEmpty()
+                .allMatch(image -> html.contains("images/" + image.getFileName()));
+    }
+
+    @Test
+    void aTestRunsEveryTaskPage() throws IOException {
+        List<String> taskPages = new ArrayList<>();
+        for (String page :
+                manual().filter(page -> page.matches("(start|use|operate)/.*")).toList()) {
+            if (Block.of(page).stream().anyMatch(Block::isCommands)) {
+                taskPages.add(page);
+            }
+        }
+
+        assertThat(CHECKED_ELSEWHERE.values()).allMatch(check -> Files.isExecutable(ROOT.resolve(check)));
+        assertThat(Stream.concat(testedPages().map(TestedPage::page).distinct(), CHECKED_ELSEWHERE.keySet().stream()))
+                .as("the pages in @TestsPage annotations, compared with the pages that have commands")
+                .containsExactlyInAnyOrderElementsOf(taskPages);
+    }
+
+    @Test
+    void ciRunsEachPageTestWhenItOrOneOfItsPagesChanges() throws IOException {
+        List<String> rows = Files.readString(ROOT.resolve(".ci/plan/parts"))
+                .replace("\\\n", "")
+                .lines()
+                .toList();
+
+        // The other tests of pages are in the second tier, which always runs.
+        assertThat(testedPages().filter(tested -> tested.test().endsWith("PagesIT")))
+                .isNotEmpty()
+                .allSatisfy(tested -> assertThat(rows)
+                        .filteredOn(
+                                row -> row.startsWith("manual:" + tested.test().replace("PagesIT", " ")))
+                        .singleElement()
+                        .asString()
+                        .contains("*/" + tested.test() + ".java", "docs/" + tested.page()));
+    }
+
+    /** Tests find commands by their fence, and would miss those in a block without a language. */
+    @Test
+    void everyCodeBlockNamesItsLanguage() {
+        assertThat(manual().filter(page -> PAGES.get(DOCS.resolve(page)).contains("<pre><code>")))
+                .isEmpty();
+    }
+
+    /** Returns the paths of the manual's pages, relative to {@code docs/}. */
+    private static Stream<String> manual() {
+        return PAGES.keySet().stream()
+                .filter(page -> page.startsWith(DOCS) && !page.startsWith(DOCS.resolve("examples")))
+                .map(page -> DOCS.relativize(page).toString());
+    }
+
+    private record TestedPage(String test, String page) {}
+
+    private static Stream<TestedPage> testedPages() {
+        JavaClasses tests = ArchConfiguration.withThreadLocalScope(configuration -> {
+            configuration.setResolveMissingDependenciesFromClassPath(false);
+            return new ClassFileImporter().importPackagesOf(PagesTest.class);
+        });
+        return tests.stream()
+                .flatMap(type -> type.getMethods().stream())
+                .flatMap(method -> method.tryGetAnnotationOfType(TestsPage.class).stream()
+                        .flatMap(pages -> Stream.of(pages.value()))
+                        .map(page -> new TestedPage(method.getOwner().getSimpleName(), page)));
+    }
+}
