@@ -115,7 +115,7 @@ final class UserAddCommand implements Runnable {
     static String withoutRules(String name, Optional<String> superUsers) {
         return Rules.isAmong(superUsers, UserName.parse(name))
                 ? name + " has all permissions, because this user is in super.users"
-                : name + " has no permissions yet; grant them with 'barnabas acl add'";
+                : name + " was created without new ACLs; to grant permissions, use 'barnabas acl add'";
     }
 
     private List<AclBinding> rules() {

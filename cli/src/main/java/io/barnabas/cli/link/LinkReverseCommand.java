@@ -156,7 +156,7 @@ final class LinkReverseCommand implements Runnable {
         Optional<Path> ownLogin = cluster.loginFile();
         if (settings == null && ownLogin.isPresent()) {
             settings = SourceConfig.read(ownLogin.get(), err);
-            err.println("note: the old cluster's link stores the credentials from " + ownLogin.get()
+            err.println("note: the old cluster's link will store the credentials from " + ownLogin.get()
                     + "; use --source-config to store different credentials");
         }
         return new LinkSpec(

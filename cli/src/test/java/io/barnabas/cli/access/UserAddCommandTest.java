@@ -8,11 +8,12 @@ import org.junit.jupiter.api.Test;
 class UserAddCommandTest {
 
     @Test
-    void aUserWithoutRulesMayDoNothingUnlessSuperUsersNameHim() {
+    void aUserWithoutNewAclsIsToldSoUnlessItIsASuperUser() {
         Optional<String> superUsers = Optional.of("User:node; User:admin");
 
         assertThat(UserAddCommand.withoutRules("admin", superUsers)).startsWith("admin has all permissions");
-        assertThat(UserAddCommand.withoutRules("min", superUsers)).startsWith("min has no permissions yet");
-        assertThat(UserAddCommand.withoutRules("admin", Optional.empty())).startsWith("admin has no permissions yet");
+        assertThat(UserAddCommand.withoutRules("min", superUsers)).startsWith("min was created without new ACLs");
+        assertThat(UserAddCommand.withoutRules("admin", Optional.empty()))
+                .startsWith("admin was created without new ACLs");
     }
 }
