@@ -25,7 +25,7 @@ final class RecoveryPlanText {
                 plan.isRepeated()
                         ? "An earlier recovery of cluster " + plan.clusterId()
                                 + " did not finish and will be repeated. Data that it discarded remains lost."
-                        : "Cluster " + plan.clusterId() + " has lost the majority of its voters, "
+                        : "Cluster " + plan.clusterId() + " has lost the majority of its voters. Its voters were "
                                 + nodes(nodes.voters()) + ".");
 
         lines.add("What survives:");

@@ -40,6 +40,10 @@ import org.jspecify.annotations.Nullable;
  */
 record AccessTasks(Standby standby, Set<String> echoed) {
 
+    /** Without the option a user gets a new password, which its clients would notice only after a failover. */
+    private static final String WITH_THEIR_PASSWORDS =
+            "here with the same passwords: 'barnabas user add NAME --password-file FILE'.";
+
     private Map<String, String> nodeSettings() {
         return standby.broker().settings().explicit();
     }
@@ -72,7 +76,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                                 Kind.NOT_MIRRORED,
                                 "These users would be administrators of this cluster, so their passwords are not mirrored",
                                 user,
-                                "Create them here with 'barnabas user add NAME'.");
+                                "Create them " + WITH_THEIR_PASSWORDS);
             }
         });
         ItemPlan plan = ItemPlan.of(source.credentials(), here, owned, untouched);
@@ -111,8 +115,8 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                     Kind.NOT_MIRRORED,
                     "The source does not return credentials, so these users cannot authenticate here",
                     user,
-                    (source.brought().isPresent() ? allow + ", or create" : "Create")
-                            + " them here with 'barnabas user add NAME'.");
+                    (source.brought().isPresent() ? allow + ", or create" : "Create") + " them "
+                            + WITH_THEIR_PASSWORDS);
         }
     }
 

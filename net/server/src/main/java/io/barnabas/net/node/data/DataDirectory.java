@@ -9,6 +9,7 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -93,6 +94,11 @@ public final class DataDirectory implements AutoCloseable {
             Files.createDirectories(path);
             write(path, identity, FeatureLevels.OLDEST, UUID.randomUUID().toString());
             return true;
+        } catch (AccessDeniedException e) {
+            throw new DataDirectoryException(
+                    "cannot format " + path + ": permission denied; run the command with sudo, or give the directory"
+                            + " to the user that runs the node",
+                    e);
         } catch (IOException e) {
             throw new DataDirectoryException("cannot format " + path + ": " + e, e);
         }
