@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 final class ShellWords {
 
     private static final String OPERATORS = "|<>;&()";
+    private static final Pattern SUDO = Pattern.compile("^\\s*sudo (-u \\S+ )?");
     /** A command substitution, which is replaced by a number. */
     private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\([^)]*\\)");
 
@@ -19,10 +20,10 @@ final class ShellWords {
 
     private ShellWords() {}
 
-    /** Returns the words of each command in a line. */
+    /** Returns the words of each command in a line, without a leading {@code sudo}. */
     static List<List<String>> commands(String line) {
         ShellWords words = new ShellWords();
-        words.read(line);
+        words.read(SUDO.matcher(line).replaceAll(""));
         return words.commands;
     }
 
