@@ -36,7 +36,7 @@ public record ProgressWait(Duration limit, Consumer<String> tell) {
             }
             if (waited.minus(told).compareTo(SILENCE) > 0 && waited.minus(told).compareTo(told.dividedBy(4)) > 0) {
                 told = waited;
-                tell.accept("still waiting for " + what.get() + " after " + waited.toSeconds() + " s");
+                tell.accept("after " + waited.toSeconds() + " s, still waiting for " + what.get());
             }
             Pause.ofMillis(POLL_MS);
         }
