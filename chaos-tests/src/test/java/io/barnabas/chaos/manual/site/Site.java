@@ -39,6 +39,7 @@ public final class Site {
         ProcessBuilder up = new ProcessBuilder(SCRIPT, directory.toString(), "up", System.getProperty("barnabas.home"))
                 .redirectErrorStream(true);
         up.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        up.environment().put("END_WITH_INPUT", "true");
         network = up.start();
         assertThat(network.inputReader().readLine())
                 .as("the start of the machines, which needs Linux, and root or user namespaces")
