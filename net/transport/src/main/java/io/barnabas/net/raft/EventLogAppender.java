@@ -123,6 +123,7 @@ final class EventLogAppender extends LogAppenderBase {
      */
     @Override
     public void notifyLogAppender() {
+        AddedListeners.endBootstrap(getServer(), getLeaderState(), getFollower());
         if (hasAppendEntries()) {
             drainSoon();
         }

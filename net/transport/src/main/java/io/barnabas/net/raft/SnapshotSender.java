@@ -101,7 +101,7 @@ final class SnapshotSender {
         for (InstallSnapshotRequestProto chunk :
                 appender.newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
             if (!appender.isRunning()) {
-                throw new IOException("this node no longer leads");
+                throw new IOException("the leader has stopped replicating to this follower");
             }
             if (answers.size() == CHUNKS_AT_ONCE) {
                 await(answers.remove());

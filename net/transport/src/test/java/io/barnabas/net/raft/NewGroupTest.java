@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.net.raft.RaftTransport.ConnectionHook;
+import io.barnabas.net.testing.OwnPorts;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -20,8 +21,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,11 +116,56 @@ class NewGroupTest {
         }
     }
 
+    @Test
+    void aListenerKeepsReceivingEntriesAfterAnotherMemberFailsToJoin() throws Exception {
+        // No election may happen: a new leader sends to all members again.
+        try (LocalServers servers = new LocalServers(
+                directory,
+                2,
+                raft -> RaftServerConfigKeys.setStagingTimeout(raft, TimeDuration.valueOf(2, TimeUnit.SECONDS)),
+                (id, port) -> LocalServers.transport(LocalServers.config(id, port), NOTHING))) {
+            servers.startAll();
+            String leader = awaitLeader(servers);
+            String listener = leader.equals("1") ? "2" : "1";
+            List<RaftPeer> voters = List.of(servers.group.getPeer(RaftPeerId.valueOf(leader)));
+            List<RaftPeer> listeners = List.of(servers.group.getPeer(RaftPeerId.valueOf(listener)));
+            await().atMost(Duration.ofSeconds(30)).until(() -> succeeds(configure(servers, leader, voters)));
+            await().atMost(Duration.ofSeconds(60)).until(() -> {
+                // A server that is not a member shuts down when it asks for votes.
+                servers.stop(listener);
+                CompletableFuture<RaftClientReply> added = configure(servers, leader, voters, listeners);
+                servers.start(listener);
+                return succeeds(added);
+            });
+
+            RaftPeer absent = RaftPeer.newBuilder()
+                    .setId("9")
+                    .setAddress("127.0.0.1:" + OwnPorts.take(1).getFirst())
+                    .build();
+            assertThat(succeeds(configure(servers, leader, voters, List.of(listeners.getFirst(), absent))))
+                    .isFalse();
+
+            assertThat(succeeds(servers.propose(leader, "afterwards"))).isTrue();
+            await().atMost(Duration.ofSeconds(20))
+                    .until(() -> servers.lines(listener).contains("afterwards"));
+        }
+    }
+
+    private static boolean succeeds(CompletableFuture<RaftClientReply> request) throws Exception {
+        return request.handle((reply, error) -> error == null && reply.isSuccess())
+                .get(60, TimeUnit.SECONDS);
+    }
+
     private static CompletableFuture<RaftClientReply> configure(
             LocalServers servers, String leader, List<RaftPeer> voters) throws IOException {
+        return configure(servers, leader, voters, List.of());
+    }
+
+    private static CompletableFuture<RaftClientReply> configure(
+            LocalServers servers, String leader, List<RaftPeer> voters, List<RaftPeer> listeners) throws IOException {
         RaftServer server = servers.server(leader);
         return server.setConfigurationAsync(new SetConfigurationRequest(
-                ClientId.randomId(), server.getId(), servers.group.getGroupId(), 1, voters));
+                ClientId.randomId(), server.getId(), servers.group.getGroupId(), 1, voters, listeners));
     }
 
     private LocalServers servers(ConnectionHook hook) throws IOException {
