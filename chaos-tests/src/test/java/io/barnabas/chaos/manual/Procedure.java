@@ -59,7 +59,9 @@ final class Procedure {
         if (line.strip().startsWith(FENCE)) {
             language = line.strip().substring(FENCE.length());
         } else if (language.equals("sh")) {
-            steps.getLast().commands().add(line.strip());
+            if (!line.strip().startsWith("#")) {
+                steps.getLast().commands().add(line.strip());
+            }
         } else if (language.equals("text")) {
             steps.getLast().output().add(line.strip());
         } else if (line.startsWith(number)) {

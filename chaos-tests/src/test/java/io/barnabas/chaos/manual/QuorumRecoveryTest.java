@@ -78,8 +78,7 @@ class QuorumRecoveryTest {
         steps.byHand("On node1, stop the node");
         machines.stop(1);
         // The plan differs from the page's, which is for three nodes and which ClusterRecoveryPagesIT compares.
-        List<String> dryRun =
-                steps.step("On node1, as the user that runs the node").commands();
+        List<String> dryRun = steps.step("On node1, see what survives").commands();
         await().atMost(Operator.TIMEOUT)
                 .pollInSameThread()
                 .untilAsserted(() -> assertThat(operator.run(dryRun).text())

@@ -163,9 +163,9 @@ public final class NodeSecurity {
 
     private Authority readAuthority() throws IOException {
         if (!Files.exists(authorityKey())) {
-            throw new IOException(
-                    authorityKey() + " is missing: certificates can be issued only on the first node that was formatted"
-                            + " with --secure");
+            throw new IOException(authorityKey()
+                    + " is missing: issue certificates on the node that was first formatted with --secure,"
+                    + " or restore the file from its backup");
         }
         return Authority.read(authority(), authorityKey());
     }

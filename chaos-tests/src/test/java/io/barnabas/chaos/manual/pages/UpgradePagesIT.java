@@ -66,7 +66,7 @@ class UpgradePagesIT {
             return new Replacement(
                     site,
                     page.next("/opt/barnabas.previous"),
-                    page.next("node start"),
+                    page.next("node start").anyNumbers(),
                     page.next("/health/ready").repeated().anyNumbers());
         }
 

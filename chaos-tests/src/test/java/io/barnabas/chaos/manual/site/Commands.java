@@ -83,6 +83,10 @@ public final class Commands {
 
     /** Starts commands that keep running on each machine, and waits until the first has printed what the page shows. */
     public Job inBackgroundOn(String... machines) {
+        // Without output to wait for, commands that fail at once could still be running when they are checked.
+        assertThat(block.output().text())
+                .as("the output that %s shows", block.place())
+                .isNotBlank();
         List<Job> jobs = Stream.of(machines)
                 .map(machine -> site.machine(machine).inBackground(script))
                 .toList();

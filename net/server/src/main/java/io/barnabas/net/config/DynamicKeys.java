@@ -56,7 +56,7 @@ public final class DynamicKeys {
     public static final Setting<Long> STORAGE_CACHE_BYTES =
             ONLY_DYNAMIC.add("storage.cache.bytes", longInteger(16 << 20), 1 << 30, """
             Disk space on each node for caching records that consumers read from remote storage. The cache takes at
-            most a quarter of the free space.""");
+            most a quarter of the free space beyond the reserve.""");
     public static final Setting<Long> STORAGE_MAX_BACKLOG_BYTES =
             ONLY_DYNAMIC.add("storage.max.backlog.bytes", longInteger(-1), -1, """
             Number of bytes by which a partition can exceed its local retention while uploads fail, before produce
