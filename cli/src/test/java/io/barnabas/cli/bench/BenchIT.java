@@ -325,7 +325,7 @@ class BenchIT {
         assertThat(comparison.failures())
                 .singleElement()
                 .asString()
-                .contains("round 1, Stillborn", "stopped while starting", "does not exist");
+                .contains("round 1, Stillborn", "stopped while starting", "no settings");
         assertThat(comparison.runs())
                 .extracting(run -> run.system() + " " + run.measurement().workload())
                 .containsExactly(

@@ -94,7 +94,7 @@ class StartJoinIT {
                 .as("no node answers at this address")
                 .contains("Node:    " + idOfOne, joined.address().toString());
 
-        assertThat(start("--nodes 4").greeting()).contains("Node 4 joins", "Node:    4");
+        assertThat(start("--nodes 4").greeting()).contains("Node 4 is joining", "Node:    4");
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(states(first)).containsExactly("live", "live", "live", "live"));
 
