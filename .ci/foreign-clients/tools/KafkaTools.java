@@ -73,7 +73,7 @@ public class KafkaTools extends ToolRun {
                 .prints("Created topic tools\\.");
         run(TopicCommand::main, topics, "--create", "--topic", "tools", "--partitions", "3")
                 .fails()
-                .prints("Topic 'tools' exists|topic 'tools' already exists ");
+                .prints("topic 'tools' already exists");
         run(TopicCommand::main, topics, "--create", "--if-not-exists", "--topic", "tools")
                 .succeeds();
         run(TopicCommand::main, topics, "--create", "--topic", "wide", "--replication-factor", "4")
