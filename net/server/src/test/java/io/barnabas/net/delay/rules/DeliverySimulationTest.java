@@ -1,6 +1,5 @@
 package io.barnabas.net.delay.rules;
 
-import static io.barnabas.net.delay.rules.SimulatedCluster.has;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.delay.header.ScheduleHeaders;
@@ -105,9 +104,9 @@ class DeliverySimulationTest {
                     assertThat(partition)
                             .isEqualTo(Utils.toPositive(Utils.murmur2(record.key())) % SimulatedCluster.PARTITIONS);
                     Scheduled before = lastOfKeyAndTime.put(Utils.utf8(record.key()) + record.dueMs(), record);
-                    if (before != null && !cluster.withLostCancellation.contains(value)) {
-                        assertThat(number(record)).as("the order of %s", value).isGreaterThan(number(before));
-                    }
+                    assertThat(number(record))
+                            .as("the order of %s", value)
+                            .isGreaterThan(before == null ? -1 : number(before));
                 }
             }
         }
@@ -148,5 +147,9 @@ class DeliverySimulationTest {
                         .filter(value -> !delivered.contains(value)))
                 .as("lost records")
                 .isEmpty();
+    }
+
+    private static boolean has(LogEntry entry, String name) {
+        return entry.headers().stream().anyMatch(header -> header.key().equals(name));
     }
 }

@@ -3,10 +3,7 @@ package io.barnabas.net.delay.rules;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.rules.SequenceCheck;
-import io.barnabas.net.delay.header.ScheduleHeaders;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -45,9 +42,6 @@ final class SimulatedCluster {
 
     /** The requests whose intent a failover has cut off. */
     final List<LogEntry> inLostIntents = new ArrayList<>();
-
-    /** The values of records whose cancellation a failover has cut off. They wait again, even if their replacement was delivered. */
-    final Set<String> withLostCancellation = new HashSet<>();
 
     final List<Partition> partitions =
             Stream.generate(Partition::new).limit(PARTITIONS).toList();
@@ -127,11 +121,6 @@ final class SimulatedCluster {
             if (Note.in(entry).orElse(null) instanceof Note.Intent intent) {
                 intent.ids().forEach(id -> inLostIntents.add(log.get(id.intValue())));
             }
-            if (has(entry, ScheduleHeaders.CANCEL) || has(entry, ScheduleHeaders.REPLACE)) {
-                log.subList(0, log.size() - cut.size()).stream()
-                        .filter(kept -> has(kept, ScheduleHeaders.AT) && Arrays.equals(kept.key(), entry.key()))
-                        .forEach(kept -> withLostCancellation.add(Utils.utf8(kept.value())));
-            }
         }
         cut.clear();
         for (Partition partition : partitions) {
@@ -149,10 +138,6 @@ final class SimulatedCluster {
         nowMs++;
         elect();
         expire();
-    }
-
-    static boolean has(LogEntry entry, String name) {
-        return entry.headers().stream().anyMatch(header -> header.key().equals(name));
     }
 
     boolean isIdle() {
