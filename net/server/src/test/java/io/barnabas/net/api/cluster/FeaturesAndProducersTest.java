@@ -105,7 +105,7 @@ class FeaturesAndProducersTest {
     @ParameterizedTest
     @CsvSource({
         "barnabas.metadata.version, 1, NONE, ''",
-        "barnabas.metadata.version, 9, INVALID_UPDATE_VERSION, supports levels 1 to 8",
+        "barnabas.metadata.version, 10, INVALID_UPDATE_VERSION, supports levels 1 to 9",
         "barnabas.metadata.version, 0, INVALID_UPDATE_VERSION, level 0 is not supported",
         "metadata.version, 33, NONE, ''",
         "metadata.version, 25, INVALID_UPDATE_VERSION, cannot be downgraded to 25",
