@@ -116,7 +116,7 @@ class FeaturesAndProducersTest {
         "other.version, 1, INVALID_UPDATE_VERSION, is unknown",
     })
     void grantsTheLevelItHasAndNoOther(String feature, int level, Errors error, String message) throws Exception {
-        assertThat(FeatureLevels.NEWEST).isEqualTo(8);
+        assertThat(FeatureLevels.NEWEST).isEqualTo(9);
         UpdateFeaturesHandler handler = new UpdateFeaturesHandler(broker);
         for (int version = 0; version <= 2; version++) {
             UpdateFeaturesResponseData response = caller.call(handler, version, Requests.upgrade(feature, level));
