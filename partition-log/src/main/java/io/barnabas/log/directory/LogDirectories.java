@@ -40,6 +40,7 @@ public final class LogDirectories implements Closeable {
     private final Map<String, LogDirectory> directories = new LinkedHashMap<>();
     private final Map<UUID, String> lost = new ConcurrentHashMap<>();
     private final List<Consumer<LogDirectory>> offlineListeners = new CopyOnWriteArrayList<>();
+    private final SetAsideStore setAside = new SetAsideStore();
     private final IndexResources memory;
     private final Path placesFile;
     private final ReplicaPlaces places;
@@ -98,6 +99,7 @@ public final class LogDirectories implements Closeable {
                     directory.takeOffline(broken.get());
                 } else {
                     directory.open(memory);
+                    setAside.load(directory.partitions());
                 }
             } catch (IOException e) {
                 directory.takeOffline(e.toString());
@@ -124,6 +126,11 @@ public final class LogDirectories implements Closeable {
     /** The log directories that can be used. */
     public List<LogDirectory> online() {
         return directories.values().stream().filter(LogDirectory::isOnline).toList();
+    }
+
+    /** The logs that were set aside. */
+    public SetAsideStore setAside() {
+        return setAside;
     }
 
     /** The replicas that can be run. */

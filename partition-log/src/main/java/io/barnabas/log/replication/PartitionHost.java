@@ -7,6 +7,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
+import io.barnabas.log.directory.SetAsideStore;
 import io.barnabas.log.metrics.LogMetrics;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -58,6 +59,9 @@ public interface PartitionHost extends AutoCloseable {
     default CompletableFuture<Optional<LogRemains>> remains(UUID partitionId) {
         return CompletableFuture.completedFuture(Optional.empty());
     }
+
+    /** The files that this node keeps of replicas that no longer run. */
+    SetAsideStore setAside();
 
     /** The node's log directories, in the order of {@code log.dirs}. */
     List<LogDirectoryStatus> directories();

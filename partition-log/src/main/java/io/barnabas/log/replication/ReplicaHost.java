@@ -13,6 +13,7 @@ import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
 import io.barnabas.log.directory.ReplicaMoves;
+import io.barnabas.log.directory.SetAsideStore;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.ReplicationThrottle;
@@ -430,6 +431,11 @@ public final class ReplicaHost implements PartitionHost {
     @Override
     public List<ReplicaMoveStatus> moves() {
         return moves.status();
+    }
+
+    @Override
+    public SetAsideStore setAside() {
+        return directories.setAside();
     }
 
     @Override

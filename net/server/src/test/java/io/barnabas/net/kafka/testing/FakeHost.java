@@ -6,6 +6,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
+import io.barnabas.log.directory.SetAsideStore;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.replication.PartitionHost;
 import java.io.IOException;
@@ -22,6 +23,8 @@ import java.util.function.Consumer;
 
 /** Fake replicas by partition id, all led by this node. */
 public class FakeHost implements PartitionHost {
+
+    private final SetAsideStore setAside = new SetAsideStore();
 
     private final LogMetrics metrics = new LogMetrics();
     private final int nodeId;
@@ -177,4 +180,9 @@ public class FakeHost implements PartitionHost {
 
     @Override
     public void configure(DynamicHostConfig changed) {}
+
+    @Override
+    public SetAsideStore setAside() {
+        return setAside;
+    }
 }

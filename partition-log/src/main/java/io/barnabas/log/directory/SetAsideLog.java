@@ -1,0 +1,58 @@
+package io.barnabas.log.directory;
+
+import java.nio.file.Path;
+import java.util.UUID;
+
+/**
+ * The files of a replica that no longer runs, kept because they may hold the last copy of records.
+ *
+ * @param path a directory with the layout of a replica's, and perhaps with the file {@link #JOURNALED}
+ * @param topic the topic's name, or the partition id if the name was lost
+ * @param generation the last generation of members that the replica is known to have stored; 0 if none is known
+ * @param timeMs when the files were set aside; unique on a node
+ */
+public record SetAsideLog(
+        Path path,
+        UUID partitionId,
+        String topic,
+        int partition,
+        long generation,
+        long timeMs,
+        Reason reason,
+        long sizeInBytes) {
+
+    /** The file with the replica's batches from the journal, oldest first. They may overlap or continue the segments. */
+    public static final String JOURNALED = "journaled.log";
+
+    /** After an ordinary move or repair, the files are erased within this time. */
+    private static final long UNREPORTED_MS = 30_000;
+
+    /** The reason why the files are kept. The names are stored. */
+    public enum Reason {
+        UNCONFIRMED("the replica was moved or replaced, and too few other replicas are known to hold its records"),
+        RECOVERED("the partition was recovered without this replica"),
+        UNLISTED("the metadata knows neither this replica nor a deletion of its topic"),
+        REVERSED("the reversal of a link removed these records, and they have not been mirrored back");
+
+        private final String description;
+
+        Reason(String description) {
+            this.description = description;
+        }
+
+        /** Returns the reason as a clause for messages. */
+        public String description() {
+            return description;
+        }
+    }
+
+    /** A short name that is unique on the node, and does not change with the reason. */
+    public String id() {
+        return Long.toString(timeMs, Character.MAX_RADIX);
+    }
+
+    /** Whether operators are told about the files. A clock that was set back does not hide them. */
+    public boolean isReported(long nowMs) {
+        return reason != Reason.UNCONFIRMED || Math.abs(nowMs - timeMs) >= UNREPORTED_MS;
+    }
+}
