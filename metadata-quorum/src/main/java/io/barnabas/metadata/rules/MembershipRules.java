@@ -1,6 +1,7 @@
 package io.barnabas.metadata.rules;
 
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -11,6 +12,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Applies the commands that change the members of a partition, whose votes and copies count. A change is refused when
@@ -115,10 +117,8 @@ final class MembershipRules {
                 .sorted()
                 .toList();
         long answering = others.stream().filter(image::isLive).count();
-        int members = partition.members().current().size();
         boolean decides = partition.members().voters().contains(command.node());
-        boolean canSpareIt = 2 * answering > members || members == 2 && answering == 1;
-        if (others.isEmpty() || decides && !canSpareIt) {
+        if (others.isEmpty() || decides && !canContinue(partition.members(), answering)) {
             return new Outcome.Refused(
                     Refusal.ELIGIBLE_LEADERS_NOT_AVAILABLE,
                     others.isEmpty()
@@ -142,16 +142,41 @@ final class MembershipRules {
         for (TopicInfo topic : image.topics().values()) {
             UUID id = topic.id();
             for (PartitionInfo partition : topic.partitions()) {
-                Optional<Long> kept =
-                        Optional.ofNullable(register.kept().get(PartitionIds.of(id, partition.partition())));
-                boolean isKept = kept.isPresent()
-                        && partition.members().nameOn(node).equals(Optional.of(new ReplicaName(node, kept.get())));
+                PartitionMembers members = partition.members();
+                Optional<ReplicaName> kept = Optional.ofNullable(
+                                register.kept().get(PartitionIds.of(id, partition.partition())))
+                        .map(incarnation -> new ReplicaName(node, incarnation));
+                boolean isKept = kept.isPresent() && members.nameOn(node).equals(kept);
                 if (partition.replicas().contains(node) && !isKept) {
+                    boolean resumes = kept.isPresent() && resumes(image, members, kept.get());
                     next = next.withPartition(
-                            id, partition.withMembers(partition.members().renewed(index, node)));
+                            id,
+                            partition.withMembers(
+                                    resumes ? members.withoutLearner(index, node) : members.renewed(index, node)));
                 }
             }
         }
         return next;
+    }
+
+    /**
+     * Whether a member that was taken for lost resumes when its disk returns. It can if the replica that replaced it is still a
+     * learner. It does only if the partition needs it, because the disk may also be an outdated copy.
+     */
+    private static boolean resumes(MetadataImage image, PartitionMembers members, ReplicaName returned) {
+        List<ReplicaName> deciding = Stream.concat(members.current().stream(), members.next().stream())
+                .filter(name -> name.node() == returned.node())
+                .distinct()
+                .toList();
+        long others = members.voters().stream().filter(image::isLive).count();
+        return image.has(FeatureLevels.Feature.RETURNING_DISKS)
+                && deciding.equals(List.of(returned))
+                && !canContinue(members, others);
+    }
+
+    /** Whether so many of the current members are a majority, or one of two, which may continue alone. */
+    private static boolean canContinue(PartitionMembers members, long live) {
+        int size = members.current().size();
+        return 2 * live > size || size == 2 && live == 1;
     }
 }

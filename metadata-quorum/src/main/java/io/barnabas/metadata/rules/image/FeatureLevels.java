@@ -61,7 +61,11 @@ public final class FeatureLevels {
         /** Remote segments may have key filters before their index, which earlier releases would not find then. */
         KEY_FILTERS(8, "key filters"),
         /** The metadata has links, and their mirror topics. */
-        LINKS(8, "links that mirror another cluster");
+        LINKS(8, "links that mirror another cluster"),
+        /** The metadata lists the topics that were deleted last. */
+        DELETED_TOPICS(9, "erasure of topics that were deleted while a node was down"),
+        /** A registration gives a lost member back to its partition, which earlier releases would replace. */
+        RETURNING_DISKS(9, "replicas that resume when a missing disk returns");
 
         private final int level;
         private final String words;

@@ -116,9 +116,15 @@ public record PartitionMembers(
 
     /** Returns the same members with another name for a node's replica, which starts anew. */
     public PartitionMembers renewed(long index, int node) {
-        List<ReplicaName> others =
-                learners.stream().filter(name -> name.node() != node).collect(Collectors.toCollection(ArrayList::new));
+        List<ReplicaName> others = new ArrayList<>(withoutLearner(index, node).learners());
         others.add(new ReplicaName(node, index));
+        return new PartitionMembers(index, PartitionInfo.NO_LEADER, current, next, others);
+    }
+
+    /** Returns the same members without the learner on a node. */
+    public PartitionMembers withoutLearner(long index, int node) {
+        List<ReplicaName> others =
+                learners.stream().filter(name -> name.node() != node).toList();
         return new PartitionMembers(index, PartitionInfo.NO_LEADER, current, next, others);
     }
 }
