@@ -14,6 +14,7 @@ import io.barnabas.metadata.rules.image.BalanceState;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
+import io.barnabas.metadata.rules.image.DeletedTopics;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.Link;
@@ -67,7 +68,8 @@ final class ImageCodec {
             @Tag(13) List<DelegationToken> tokens,
             @Tag(14) Optional<Balance> balance,
             @Tag(20) int highestRetiredNodeId,
-            @Tag(21) List<Link> links) {}
+            @Tag(21) List<Link> links,
+            @Tag(22) List<UUID> deletedTopics) {}
 
     /** The stored form of a {@link BalanceState}. */
     record Balance(
@@ -134,7 +136,8 @@ final class ImageCodec {
                         .filter(state -> !state.equals(BalanceState.NONE))
                         .map(Balance::of),
                 image.highestRetiredNodeId(),
-                List.copyOf(image.links().all())));
+                List.copyOf(image.links().all()),
+                image.deletedTopics().ids()));
     }
 
     static byte[] encode(Snapshot snapshot) {
@@ -165,6 +168,7 @@ final class ImageCodec {
                         coordinators(snapshot))
                 .withSecurity(security(snapshot))
                 .withHighestRetiredNodeId(snapshot.highestRetiredNodeId())
+                .withDeletedTopics(new DeletedTopics(snapshot.deletedTopics()))
                 .withLinks(Links.of(snapshot.links()))
                 .withBalance(snapshot.balance().map(Balance::state).orElse(BalanceState.NONE));
     }

@@ -100,6 +100,7 @@ class CodecTest {
                 List.of(),
                 Optional.empty(),
                 0,
+                List.of(),
                 List.of()));
         MetadataImage decoded = ImageCodec.decode(old);
         assertThat(decoded.nodes()).isEqualTo(image.nodes());

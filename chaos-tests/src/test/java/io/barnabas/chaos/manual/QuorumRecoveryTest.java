@@ -8,6 +8,7 @@ import io.barnabas.chaos.manual.Operator.Result;
 import io.barnabas.chaos.manual.site.TestsPage;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.FileTree;
+import io.barnabas.log.directory.SetAsideStore;
 import io.barnabas.net.node.Node;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;
@@ -103,12 +104,14 @@ class QuorumRecoveryTest {
         assertThat(damaged.read()).containsExactly(0, 1, 2, 4);
         assertThat(committed()).containsOnly(Map.entry(WIDE, 2L * COUNT), Map.entry(PAIR, 3L));
         assertThat(named(1, "metadata-before-recovery-")).hasSize(2);
-        assertThat(named(2, "partitions-before-recovery-")).singleElement().satisfies(kept -> {
-            try (Stream<Path> replicas = Files.list(kept)) {
-                String dump = "barnabas log dump --deep " + replicas.findFirst().orElseThrow();
-                assertThat(operator.run(dump).text()).contains("late", "record 4.");
-            }
-        });
+        SetAsideStore kept = new SetAsideStore();
+        kept.load(machines.data(2).resolve("partitions"));
+        assertThat(kept.list())
+                .filteredOn(log -> log.topic().equals("late"))
+                .singleElement()
+                .satisfies(log -> assertThat(operator.run("barnabas log dump --deep " + log.path())
+                                .text())
+                        .contains("late", "record 4."));
 
         NodeConfig old = NodeConfig.read(machines.settings(3));
         assertThatThrownBy(() -> Node.start(old)).hasMessageContaining("node 3 was excluded from its cluster");

@@ -64,7 +64,7 @@ final class RecoveryPlanText {
                 lines,
                 partitions.unknown(),
                 "this node's replicas of ",
-                " that are not in the metadata; their files are kept in partitions-before-recovery-*");
+                " that are not in the metadata; their files are set aside");
         if (partitions.minority().contains("_schemas:0")
                 || partitions.withoutReplica().contains("_schemas:0")) {
             lines.add("  schemas, whose ids will be reused for new schemas: import the lost schemas before"

@@ -184,11 +184,11 @@ public final class ScheduleTopicRules {
                             + target.get().name() + "', and is deleted with it; to discard only the waiting records,"
                             + " set " + ENABLE + "=false for '" + target.get().name() + "' first");
         }
-        MetadataImage without = image.withoutTopic(topic);
+        MetadataImage without = image.withTopicDeleted(topic);
         return new Outcome.Changed(
                 ScheduleTopics.scheduleOf(image, topic.name())
                         .filter(schedule -> !(isCopy(topic) && isCopy(schedule)))
-                        .map(without::withoutTopic)
+                        .map(without::withTopicDeleted)
                         .orElse(without),
                 new CommandReply.Done());
     }

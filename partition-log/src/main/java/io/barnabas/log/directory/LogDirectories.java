@@ -5,6 +5,7 @@ import io.barnabas.log.directory.ReplicaStates.Item;
 import io.barnabas.log.index.IndexConfig;
 import io.barnabas.log.index.IndexResources;
 import io.barnabas.log.index.IndexSink;
+import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.rules.SpaceLimits;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.Closeable;
@@ -105,7 +106,7 @@ public final class LogDirectories implements Closeable {
                 directory.takeOffline(e.toString());
             }
         }
-        lost.putAll(new PlaceScan(places, directories).run());
+        lost.putAll(new PlaceScan(places, directories, setAside).run());
         places.rewrite();
         directories.values().stream()
                 .filter(directory -> !directory.isOnline())
@@ -368,6 +369,7 @@ public final class LogDirectories implements Closeable {
         first.storeIn(statesOf(partitionId), partitionId);
         identify(partitionId, incarnation);
         lost.remove(partitionId);
+        setAsideStrays(partitionId);
     }
 
     /** Sets the log directory in which a replica is created the next time, instead of a chosen one. */
@@ -410,8 +412,55 @@ public final class LogDirectories implements Closeable {
         record(places.put(partitionId, new Place(chosen.id(), name.topic(), name.partition(), incarnation)));
     }
 
-    /** Forgets a replica and deletes what is left of its files, index entries and stored state. */
+    /**
+     * Forgets a replica, and sets its files aside.
+     *
+     * @param journaled its batches that may be in the journal only
+     */
+    public void retire(UUID partitionId, List<JournaledWrite> journaled) throws IOException {
+        Optional<LogDirectory> home = of(partitionId).filter(LogDirectory::isOnline);
+        if (home.isPresent()) {
+            Path root = home.get().replica(partitionId);
+            RetiredReplicas.saveJournaled(root, journaled);
+            new RetiredReplicas(home.get(), setAside).setAside(partitionId, root, nameOf(partitionId));
+        }
+        forget(partitionId);
+    }
+
+    /** Sets aside the stray files of all replicas that are not lost; after the journals have added their batches. */
+    public void setAsideStrays() {
+        for (LogDirectory directory : online()) {
+            try {
+                for (UUID partitionId : PlaceScan.straysIn(directory)) {
+                    if (!lost.containsKey(partitionId)) {
+                        setAsideStray(directory, partitionId);
+                    }
+                }
+            } catch (IOException e) {
+                takeOffline(directory, e.toString());
+            }
+        }
+    }
+
+    private void setAsideStrays(UUID partitionId) throws IOException {
+        for (LogDirectory directory : online()) {
+            setAsideStray(directory, partitionId);
+        }
+    }
+
+    private void setAsideStray(LogDirectory directory, UUID partitionId) throws IOException {
+        Path stray = PlaceScan.beside(directory.replica(partitionId), PlaceScan.STRAY);
+        if (Files.exists(stray)) {
+            new RetiredReplicas(directory, setAside).setAside(partitionId, stray, nameOf(partitionId));
+            if (!of(partitionId).equals(Optional.of(directory))) {
+                directory.removeEntriesOf(partitionId);
+            }
+        }
+    }
+
+    /** Forgets a replica and erases its files, index entries and stored state. Only for a topic that was deleted. */
     public void forget(UUID partitionId) throws IOException {
+        setAsideStrays(partitionId);
         Optional<LogDirectory> home = of(partitionId);
         record(places.remove(partitionId));
         lost.remove(partitionId);
@@ -419,8 +468,7 @@ public final class LogDirectories implements Closeable {
             return;
         }
         PlaceScan.delete(home.get().replica(partitionId));
-        home.get().index().ifPresent(index -> index.partition(partitionId).clear());
-        home.get().states().ifPresent(states -> states.remove(partitionId).join());
+        home.get().removeEntriesOf(partitionId);
     }
 
     /** The directory of a replica's files; empty when there is none. */

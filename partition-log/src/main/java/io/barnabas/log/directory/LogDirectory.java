@@ -2,6 +2,7 @@ package io.barnabas.log.directory;
 
 import io.barnabas.log.index.IndexResources;
 import io.barnabas.log.index.LogIndex;
+import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.segment.VolumeSize;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -47,6 +49,7 @@ public final class LogDirectory {
     private volatile @Nullable String offline;
     private volatile @Nullable LogIndex index;
     private volatile @Nullable ReplicaStates states;
+    private volatile boolean hasNewStates;
     private @Nullable FileChannel probe;
     private final AtomicLong probesWanted = new AtomicLong();
     private long probesPassed;
@@ -95,7 +98,29 @@ public final class LogDirectory {
         return path.resolve(JOURNAL);
     }
 
-    /** The stored mark of the journal; empty when no journal is needed. */
+    /** Whether the stored states were missing or damaged at this start, as they also are in a new directory. */
+    public boolean hasNewStates() {
+        return hasNewStates;
+    }
+
+    /** Whether the Raft state of a replica is stored here, though the replica may be elsewhere by now. */
+    public boolean hasStateOf(UUID partitionId) throws IOException {
+        ReplicaStates open = states;
+        return open != null && open.read(partitionId, ReplicaStates.Item.STATE).isPresent();
+    }
+
+    /** Adds batches from the journal to the stray files of a replica that is no longer in this directory. */
+    public void saveStray(UUID partitionId, List<JournaledWrite> writes) throws IOException {
+        RetiredReplicas.saveJournaled(PlaceScan.beside(replica(partitionId), PlaceScan.STRAY), writes);
+    }
+
+    /** Removes the index entries and the stored state of a replica. */
+    void removeEntriesOf(UUID partitionId) {
+        index().ifPresent(open -> open.partition(partitionId).clear());
+        states().ifPresent(open -> open.remove(partitionId).join());
+    }
+
+    /** The stored mark of the journal; empty after a clean shutdown, and when the stored states were lost. */
     public Optional<byte[]> journalMark() throws IOException {
         return states().orElseThrow(() -> new IOException("log directory " + path + " is offline"))
                 .read(ReplicaStates.DIRECTORY, ReplicaStates.Item.JOURNAL_MARK);
@@ -152,6 +177,7 @@ public final class LogDirectory {
     private void openDatabases(IndexResources memory) throws IOException {
         index = LogIndex.open(path.resolve("index"), memory);
         Path kept = path.resolve(STATES);
+        hasNewStates |= !Files.exists(kept.resolve("CURRENT"));
         try {
             states = new ReplicaStates(kept);
         } catch (ReplicaStates.DamagedException e) {
@@ -160,6 +186,7 @@ public final class LogDirectory {
                     "{}. The replicas in {} are stopped until they are repaired; the files are in {}", e, path, aside);
             Utils.delete(aside.toFile());
             Files.move(kept, aside);
+            hasNewStates = true;
             sync(path);
             states = new ReplicaStates(kept);
         }

@@ -30,7 +30,7 @@ final class PlaceScan {
     static final String COPY = "-future";
 
     /** Ending of a directory with files that are kept but not opened. */
-    static final String ASIDE = "-stray";
+    static final String STRAY = "-stray";
 
     /** Ending of a directory whose files are being deleted. */
     static final String DELETED = "-delete";
@@ -42,17 +42,19 @@ final class PlaceScan {
 
     private final ReplicaPlaces places;
     private final Map<String, LogDirectory> directories;
+    private final SetAsideStore setAside;
     private final Map<UUID, Traces> traces = new HashMap<>();
     private final Map<UUID, String> lost = new HashMap<>();
 
     /** Ids of the directories where a replica was seen. */
-    private record Traces(Set<String> found, Set<String> copies, Set<String> aside) {
+    private record Traces(Set<String> found, Set<String> copies, Set<String> strays) {
         Traces() {
             this(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
         }
     }
 
-    PlaceScan(ReplicaPlaces places, Map<String, LogDirectory> directories) {
+    PlaceScan(ReplicaPlaces places, Map<String, LogDirectory> directories, SetAsideStore setAside) {
+        this.setAside = setAside;
         this.places = places;
         this.directories = directories;
     }
@@ -111,14 +113,14 @@ final class PlaceScan {
                     Utils.delete(entry.toFile());
                 } else if (name.endsWith(COPY)) {
                     partitionId(name, COPY).ifPresent(id -> of(id).copies().add(directory.id()));
-                } else if (name.endsWith(ASIDE)) {
-                    partitionId(name, ASIDE).ifPresent(id -> of(id).aside().add(directory.id()));
+                } else if (name.endsWith(STRAY)) {
+                    partitionId(name, STRAY).ifPresent(id -> of(id).strays().add(directory.id()));
                 } else {
                     Optional<UUID> id = partitionId(name, "");
                     if (id.isPresent() && hasRun(directory, id.get())) {
                         of(id.get()).found().add(directory.id());
                     } else if (id.isPresent()) {
-                        delete(entry);
+                        new RetiredReplicas(directory, setAside).setAside(id.get(), entry, Optional.empty());
                     }
                 }
             }
@@ -184,7 +186,7 @@ final class PlaceScan {
             Traces seen = of(partitionId);
             Optional<Place> recorded = places.get(partitionId);
             PlaceRecovery recovery = PlaceRecovery.of(
-                    new Facts(recorded.map(Place::directory), online, seen.found(), seen.copies(), seen.aside()));
+                    new Facts(recorded.map(Place::directory), online, seen.found(), seen.copies(), seen.strays()));
             for (Step step : recovery.steps()) {
                 LogDirectory directory = directory(step.directory());
                 if (!attempt(directory, failed, () -> take(partitionId, step, directory))) {
@@ -206,19 +208,29 @@ final class PlaceScan {
     private void take(UUID partitionId, Step step, LogDirectory directory) throws IOException {
         Path files = directory.replica(partitionId);
         LOG.info("replica {}: {} in {}", partitionId, step.getClass().getSimpleName(), directory);
+        RetiredReplicas retired = new RetiredReplicas(directory, setAside);
         switch (step) {
             case Step.FinishMove finish -> Files.move(beside(files, COPY), files);
             case Step.DeleteCopy copy -> Utils.delete(beside(files, COPY).toFile());
-            case Step.DeleteOld old -> delete(files);
-            case Step.SetAside aside -> {
-                Utils.delete(beside(files, ASIDE).toFile());
+            case Step.KeepCopy copy -> retired.setAside(partitionId, beside(files, COPY), Optional.empty());
+            case Step.MarkStray stray -> {
                 if (Files.exists(files)) {
-                    Files.move(files, beside(files, ASIDE));
+                    retired.setAside(partitionId, beside(files, STRAY), Optional.empty());
+                    Files.move(files, beside(files, STRAY));
                 }
             }
-            case Step.DeleteAside aside -> Utils.delete(beside(files, ASIDE).toFile());
         }
         LogDirectory.sync(directory.partitions());
+    }
+
+    /** Returns the partitions that have stray files in a directory. */
+    static List<UUID> straysIn(LogDirectory directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory.partitions())) {
+            return entries.map(entry -> entry.getFileName().toString())
+                    .filter(name -> name.endsWith(STRAY))
+                    .flatMap(name -> partitionId(name, STRAY).stream())
+                    .toList();
+        }
     }
 
     static Path beside(Path files, String ending) {

@@ -3,6 +3,7 @@ package io.barnabas.log.directory;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -138,8 +139,16 @@ public final class ReplicaMoves implements AutoCloseable {
                     .of(partitionId)
                     .filter(home -> home == move.target())
                     .isEmpty();
-            if (stayed) {
+            directories.check(source);
+            if (stayed && source.isOnline() && Files.exists(source.replica(partitionId))) {
                 copy.clear();
+            } else if (stayed) {
+                // The copy may be all that is left.
+                new RetiredReplicas(move.target(), directories.setAside())
+                        .setAside(
+                                partitionId,
+                                PlaceScan.beside(move.target().replica(partitionId), PlaceScan.COPY),
+                                directories.nameOf(partitionId));
             }
             throw e;
         }

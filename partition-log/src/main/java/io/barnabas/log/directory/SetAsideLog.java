@@ -31,6 +31,7 @@ public record SetAsideLog(
     public enum Reason {
         UNCONFIRMED("the replica was moved or replaced, and too few other replicas are known to hold its records"),
         RECOVERED("the partition was recovered without this replica"),
+        DELETED("the topic was deleted after the files had been set aside"),
         UNLISTED("the metadata knows neither this replica nor a deletion of its topic"),
         REVERSED("the reversal of a link removed these records, and they have not been mirrored back");
 

@@ -57,10 +57,34 @@ public final class JournalScan implements Closeable {
         }
     }
 
+    /**
+     * Reads all that is left of the last journal in a directory, when its mark is lost. That includes rounds that are in the
+     * segments already, and {@link #damage} has no meaning.
+     */
+    public static Optional<JournalScan> readUnmarked(SegmentFiles files, Path directory) throws IOException {
+        // A journal begins in file 0, and writes the start of that file again only after it has used file 1.
+        for (int file = 0; file < 2; file++) {
+            Path path = JournalFiles.fileOf(directory, file);
+            if (exists(files, directory, path)) {
+                try (FileChannel channel = files.open(path)) {
+                    long size = Math.min(channel.size(), JournalConfig.ROUND_BYTES);
+                    ByteBuffer first = read(channel, 0, (int) size);
+                    if (size >= Round.HEADER
+                            && Round.sizeOf(first) <= size
+                            && Round.isIntact(first.limit((int) Round.sizeOf(first)))) {
+                        return Optional.of(
+                                read(files, directory, new JournalMark(Round.journalIdOf(first), 0, 0, 0, true)));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     private void readFile(SegmentFiles files, int file, JournalMark mark, Map<Long, List<Round.Entry>> rounds)
             throws IOException {
         Path path = JournalFiles.fileOf(directory, file);
-        if (!exists(files, path)) {
+        if (!exists(files, directory, path)) {
             damaged(path + " is missing");
             return;
         }
@@ -89,7 +113,7 @@ public final class JournalScan implements Closeable {
         }
     }
 
-    private boolean exists(SegmentFiles files, Path file) throws IOException {
+    private static boolean exists(SegmentFiles files, Path directory, Path file) throws IOException {
         try {
             return files.list(directory).contains(file);
         } catch (NoSuchFileException | NotDirectoryException e) {
@@ -141,6 +165,20 @@ public final class JournalScan implements Closeable {
     public boolean hasEntries(UUID partition, long incarnation) {
         return entries.getOrDefault(partition, List.of()).stream()
                 .anyMatch(entry -> entry.log().incarnation() == incarnation);
+    }
+
+    /**
+     * Returns the writes of a partition's log since the last truncation that the journal shows.
+     *
+     * @param incarnation that of the replica; negative for the last one
+     */
+    public List<JournaledWrite> newestWritesOf(UUID partition, long incarnation) {
+        return entries.getOrDefault(partition, List.of()).reversed().stream()
+                .map(Round.Entry::log)
+                .filter(log -> incarnation < 0 || log.incarnation() == incarnation)
+                .findFirst()
+                .map(this::writesOf)
+                .orElse(List.of());
     }
 
     /** Returns the writes of a log that are in the journal, oldest first. */

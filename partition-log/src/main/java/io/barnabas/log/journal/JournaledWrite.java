@@ -48,6 +48,17 @@ public record JournaledWrite(long from, long to, Batches batches) {
         return isWhole;
     }
 
+    /** Returns the writes that can follow a log whose last batch has a leader epoch. Those of earlier epochs were truncated. */
+    public static List<JournaledWrite> after(int epoch, List<JournaledWrite> writes) throws IOException {
+        List<JournaledWrite> following = new ArrayList<>();
+        for (JournaledWrite write : writes) {
+            if (write.batchesFrom(0).getLast().header().partitionLeaderEpoch() >= epoch) {
+                following.add(write);
+            }
+        }
+        return following;
+    }
+
     /** Reads the batches that begin at or above an offset. */
     public List<Pending> batchesFrom(long offset) throws IOException {
         ByteBuffer bytes = batches.read();

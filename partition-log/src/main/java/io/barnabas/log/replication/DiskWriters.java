@@ -4,9 +4,12 @@ import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.journal.DiskThreads;
 import io.barnabas.log.journal.DiskWriter;
+import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.metrics.LogMetrics;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +66,15 @@ final class DiskWriters implements AutoCloseable {
                 .map(left::get)
                 .<ReplicaLog.Replay>map(recovery -> recovery)
                 .orElse(ReplicaLog.Replay.NOTHING);
+    }
+
+    /** Returns the writes that the journal keeps for a replica which could not be opened. */
+    List<JournaledWrite> unreplayed(UUID partition) throws IOException {
+        Optional<JournalRecovery> recovery = directories
+                .of(partition)
+                .filter(home -> home.offline().isEmpty())
+                .map(left::get);
+        return recovery.isPresent() ? recovery.get().unreplayedWritesOf(partition) : List.of();
     }
 
     /** Gives up the journals that were replayed, and begins the checkpoints; after all replicas were opened. */

@@ -9,6 +9,7 @@ import io.barnabas.log.journal.LogIdentity;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +45,7 @@ final class JournalRecovery implements ReplicaLog.Replay {
             throws IOException {
         Optional<byte[]> mark = directory.journalMark();
         if (mark.isEmpty()) {
-            return Optional.empty();
+            return unmarked(directory, directories, files);
         }
         JournalMark stored = JournalMark.decode(mark.get());
         JournalScan scan = JournalScan.read(files, directory.journal(), stored);
@@ -59,11 +60,68 @@ final class JournalRecovery implements ReplicaLog.Replay {
                 // Later starts must not stop the replicas that were repaired since.
                 directory.storeJournalMark(stored.withDamageNoted().encode()).join();
             }
+            recovery.saveStrays();
             return Optional.of(recovery);
         } catch (IOException | CompletionException e) {
             recovery.close();
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /**
+     * The mark is stored with the replicas' states, so its absence shows a clean shutdown only to replicas that have their state.
+     * The others keep their entries for a recovery.
+     */
+    private static Optional<JournalRecovery> unmarked(
+            LogDirectory directory, LogDirectories directories, SegmentFiles files) throws IOException {
+        Set<UUID> stateless = new HashSet<>();
+        for (UUID id : directories.replicasOf(directory)) {
+            if (!directory.hasStateOf(id)) {
+                stateless.add(id);
+            }
+        }
+        Optional<JournalScan> scan = stateless.isEmpty() && !directory.hasNewStates()
+                ? Optional.empty()
+                : JournalScan.readUnmarked(files, directory.journal());
+        if (scan.isEmpty()) {
+            return Optional.empty();
+        }
+        JournalRecovery recovery = new JournalRecovery(directory, directories, scan.get());
+        scan.get().partitions().stream().filter(id -> !stateless.contains(id)).forEach(recovery::done);
+        try {
+            recovery.saveStrays();
+            return Optional.of(recovery);
+        } catch (IOException e) {
+            recovery.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Saves the entries of replicas that were replaced or forgotten while this directory was missing. A replica that left in an
+     * orderly way has removed its state.
+     */
+    private void saveStrays() throws IOException {
+        for (UUID id : scan.partitions()) {
+            if (!directories.of(id).equals(Optional.of(directory))
+                    && (directory.hasNewStates() || directory.hasStateOf(id))) {
+                directory.saveStray(id, scan.newestWritesOf(id, -1));
+            }
+        }
+    }
+
+    /** Returns the writes of a replica that could not be opened. */
+    List<JournaledWrite> unreplayedWritesOf(UUID id) throws IOException {
+        if (closed || replayed.contains(id)) {
+            return List.of();
+        }
+        long incarnation = directories.incarnationOf(id).orElse(-1);
+        if (!directory.hasStateOf(id)) {
+            return scan.newestWritesOf(id, incarnation);
+        }
+        long truncations = RecoveryPoint.read(directories.recoveryPoint(id), point -> new CompletableFuture<>())
+                .truncations();
+        return scan.writesOf(new LogIdentity(id, incarnation, truncations));
     }
 
     /** Nothing tells which replicas had entries in what is lost, so it may be any. */

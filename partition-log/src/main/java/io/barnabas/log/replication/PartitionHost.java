@@ -39,11 +39,15 @@ public interface PartitionHost extends AutoCloseable {
     /** Puts changed settings of the node in force. */
     void configure(DynamicHostConfig changed);
 
-    /** Stops a replica and deletes its files. */
+    /** Stops a replica and {@linkplain #setAside sets its files aside}. */
     CompletableFuture<Void> remove(UUID partitionId);
 
-    /** As {@link #remove}, for a partition whose topic is deleted: its leader first uploads the rest of a tiered log. */
-    default CompletableFuture<Void> delete(UUID partitionId) {
+    /**
+     * As {@link #remove}, for a partition whose topic is gone: its leader first uploads the rest of a tiered log.
+     *
+     * @param isDeleted whether the topic is known to have been deleted; then the files are erased
+     */
+    default CompletableFuture<Void> removeWithTopic(UUID partitionId, boolean isDeleted) {
         return remove(partitionId);
     }
 

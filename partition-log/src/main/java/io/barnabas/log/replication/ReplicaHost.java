@@ -122,7 +122,7 @@ public final class ReplicaHost implements PartitionHost {
                 config.features().keyFilters(),
                 metrics);
         this.opener = new ReplicaOpener(config, () -> dynamic, environment, replicas, specs, forUpkeep);
-        this.survey = new ReplicaSurvey(environment, opener);
+        this.survey = new ReplicaSurvey(environment);
         this.moves = new ReplicaMoves(directories, config.files(), () -> dynamic.moveBytesPerSecond(), new ForMoves());
         this.chores = new ReplicaChores(
                 worklists,
@@ -175,6 +175,7 @@ public final class ReplicaHost implements PartitionHost {
         try {
             directories.onOffline(host::directoryFailed);
             host.disks.readJournals();
+            directories.setAsideStrays();
             host.openAll();
             host.disks.start();
             host.neighbours.start();
@@ -262,7 +263,8 @@ public final class ReplicaHost implements PartitionHost {
         CompletableFuture<Void> settled = moves.cancel(id);
         return isLeft
                 ? settled.thenCompose(done -> stop(id)).thenApplyAsync(stopped -> opener.salvage(spec, self), making)
-                : settled.thenCompose(done -> erase(id)).thenCompose(gone -> opener.create(spec, self, making));
+                : settled.thenCompose(done -> discard(id, false))
+                        .thenCompose(gone -> opener.create(spec, self, making));
     }
 
     /** Stops a replica and opens it again, which carries out the truncation. */
@@ -315,17 +317,24 @@ public final class ReplicaHost implements PartitionHost {
 
     @Override
     public CompletableFuture<Void> remove(UUID id) {
+        return remove(id, false);
+    }
+
+    private CompletableFuture<Void> remove(UUID id, boolean erases) {
         specs.remove(id);
-        return inTurn(id, () -> moves.cancel(id).thenCompose(settled -> erase(id)));
+        return inTurn(id, () -> moves.cancel(id).thenCompose(settled -> discard(id, erases)));
     }
 
     @Override
-    public CompletableFuture<Void> delete(UUID id) {
+    public CompletableFuture<Void> removeWithTopic(UUID id, boolean isDeleted) {
         LocalReplica replica = replicas.get(id);
-        return replica == null ? remove(id) : replica.remote().finish().thenCompose(uploaded -> remove(id));
+        return replica == null
+                ? remove(id, isDeleted)
+                : replica.remote().finish().thenCompose(uploaded -> remove(id, isDeleted));
     }
 
-    private CompletableFuture<Void> erase(UUID id) {
+    /** Stops a replica for good, and erases its files or sets them aside. */
+    private CompletableFuture<Void> discard(UUID id, boolean erases) {
         if (!replicas.containsKey(id) && directories.incarnationOf(id).isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -333,7 +342,11 @@ public final class ReplicaHost implements PartitionHost {
         return stop(id).thenRunAsync(
                         () -> {
                             try {
-                                directories.forget(id);
+                                if (erases) {
+                                    directories.forget(id);
+                                } else {
+                                    directories.retire(id, disks.unreplayed(id));
+                                }
                                 replicas.remove(id);
                             } catch (IOException e) {
                                 throw new CompletionException(e);

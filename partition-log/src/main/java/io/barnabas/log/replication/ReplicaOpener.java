@@ -6,8 +6,6 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.PartitionProperties;
-import io.barnabas.log.journal.JournaledWrite;
-import io.barnabas.log.journal.LogIdentity;
 import io.barnabas.log.replication.rules.Effect;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaRules;
@@ -293,16 +291,6 @@ final class ReplicaOpener {
         }
     }
 
-    /** Returns the writes that the journal keeps for a replica which could not be opened. */
-    List<JournaledWrite> unreplayed(UUID id) throws IOException {
-        long truncations = RecoveryPoint.read(directories.recoveryPoint(id), point -> new CompletableFuture<>())
-                .truncations();
-        return environment
-                .disks()
-                .replayOf(id)
-                .writesOf(new LogIdentity(id, directories.incarnationOf(id).orElse(-1), truncations));
-    }
-
     /** The offset at which a failed replica had yet to truncate its log; empty also when its state cannot be read. */
     private OptionalLong missedTruncation(PartitionSpec spec) {
         if (spec.truncations().isEmpty()) {
@@ -329,7 +317,7 @@ final class ReplicaOpener {
                     config.files(),
                     root.resolve(LocalReplica.LOG_DIRECTORY),
                     recoveryPoint(id, root.resolve(LocalReplica.LOG_DIRECTORY)),
-                    unreplayed(id),
+                    environment.disks().unreplayed(id),
                     spec);
             OptionalLong missed = missedTruncation(spec);
             if (missed.isPresent()) {

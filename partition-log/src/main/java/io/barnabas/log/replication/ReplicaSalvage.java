@@ -90,11 +90,12 @@ final class ReplicaSalvage {
 
     /** Repairs the segments, and appends what the journal has beyond their end. */
     private static void replay(
-            SegmentFiles files, Path log, long start, List<JournaledWrite> journaled, List<LogSalvage.Lost> lost)
+            SegmentFiles files, Path log, long start, List<JournaledWrite> writes, List<LogSalvage.Lost> lost)
             throws IOException {
         LogSalvage.Outcome left = LogSalvage.run(files, log, start, 0);
         lost.addAll(left.lost());
         int epoch = left.epochs().isEmpty() ? 0 : left.epochs().getLast().epoch();
+        List<JournaledWrite> journaled = JournaledWrite.after(epoch, writes);
         SegmentLogConfig config = SegmentLogConfig.of(LogConfig.DEFAULT, DecompressionBudget.alone());
         long nowMs = System.currentTimeMillis();
         try (SegmentLog segments = SegmentLog.open(files, log, config, IndexSink.NONE, 0)) {

@@ -21,12 +21,11 @@ final class ReplicaSurvey {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaSurvey.class);
 
     private final ReplicaEnvironment environment;
-    private final ReplicaOpener opener;
+
     /** A replica that is repaired or recovered is a new object, and the result for the old one goes with it. */
     private final Map<LocalReplica, CompletableFuture<Optional<LogRemains>>> results = new WeakHashMap<>();
 
-    ReplicaSurvey(ReplicaEnvironment environment, ReplicaOpener opener) {
-        this.opener = opener;
+    ReplicaSurvey(ReplicaEnvironment environment) {
         this.environment = environment;
     }
 
@@ -52,7 +51,11 @@ final class ReplicaSurvey {
             long start = log.map(this::startOffset).orElse(0L);
             LogRemains inSegments =
                     log.isEmpty() ? LogRemains.NOTHING : LogSurvey.run(environment.files(), log.get(), start);
-            return Optional.of(withJournal(inSegments, opener.unreplayed(partitionId), start));
+            return Optional.of(withJournal(
+                    inSegments,
+                    JournaledWrite.after(
+                            inSegments.lastEpoch(), environment.disks().unreplayed(partitionId)),
+                    start));
         } catch (IOException e) {
             LOG.warn(
                     "cannot determine which records remain in the replica of partition {}: {}",

@@ -32,17 +32,14 @@ public record PlaceRecovery(Optional<String> opensIn, List<Step> steps, Optional
         /** Gives the finished copy of a move its final name. */
         record FinishMove(String directory) implements Step {}
 
-        /** Deletes the copy of an unfinished move. */
+        /** Deletes the copy of an unfinished move whose original is in its place. */
         record DeleteCopy(String directory) implements Step {}
 
-        /** Deletes a replica's files that are older than those in another directory. */
-        record DeleteOld(String directory) implements Step {}
+        /** Sets aside the copy of an unfinished move whose original is missing. */
+        record KeepCopy(String directory) implements Step {}
 
-        /** Renames a replica's files so that they are not opened. */
-        record SetAside(String directory) implements Step {}
-
-        /** Deletes files that were set aside before, now that newer ones are there. */
-        record DeleteAside(String directory) implements Step {}
+        /** Renames a replica's files so that they are not opened. They are set aside when another replica runs in their place. */
+        record MarkStray(String directory) implements Step {}
     }
 
     /** Why a replica must not run. */
@@ -62,10 +59,10 @@ public record PlaceRecovery(Optional<String> opensIn, List<Step> steps, Optional
      * @param online ids of the directories that are online
      * @param found ids of the directories with the replica's files
      * @param copies ids of the directories with the copy of a move
-     * @param aside ids of the directories with files that were set aside
+     * @param strays ids of the directories with stray files
      */
     public record Facts(
-            Optional<String> recorded, Set<String> online, Set<String> found, Set<String> copies, Set<String> aside) {}
+            Optional<String> recorded, Set<String> online, Set<String> found, Set<String> copies, Set<String> strays) {}
 
     /** Returns what to do about a replica. */
     public static PlaceRecovery of(Facts facts) {
@@ -76,37 +73,38 @@ public record PlaceRecovery(Optional<String> opensIn, List<Step> steps, Optional
             if (facts.recorded().equals(Optional.of(copy)) && !found.contains(copy)) {
                 steps.add(new Step.FinishMove(copy));
                 found.add(copy);
-            } else {
+            } else if (facts.recorded().filter(found::contains).isPresent()) {
                 steps.add(new Step.DeleteCopy(copy));
+            } else {
+                steps.add(new Step.KeepCopy(copy));
             }
         }
         if (facts.recorded().isPresent() && found.contains(facts.recorded().get())) {
-            return open(facts.recorded().get(), found, facts.aside(), steps);
+            return open(facts.recorded().get(), found, steps);
         }
         boolean away = facts.recorded().isPresent()
                 && !facts.online().contains(facts.recorded().get());
         if (!away && found.size() == 1) {
             // The place was not recorded yet, or the files were moved by hand while the node was down.
-            return open(found.iterator().next(), found, facts.aside(), steps);
+            return open(found.iterator().next(), found, steps);
         }
-        found.forEach(directory -> steps.add(new Step.SetAside(directory)));
+        found.forEach(directory -> steps.add(new Step.MarkStray(directory)));
         if (away) {
             return new PlaceRecovery(Optional.empty(), steps, Optional.of(Lost.DIRECTORY_AWAY));
         }
         if (!found.isEmpty()) {
             return new PlaceRecovery(Optional.empty(), steps, Optional.of(Lost.AMBIGUOUS));
         }
-        boolean trace = facts.recorded().isPresent() || !facts.aside().isEmpty();
+        boolean trace = facts.recorded().isPresent() || !facts.strays().isEmpty();
         return new PlaceRecovery(Optional.empty(), steps, trace ? Optional.of(Lost.FILES_GONE) : Optional.empty());
     }
 
-    private static PlaceRecovery open(String directory, Set<String> found, Set<String> aside, List<Step> steps) {
+    private static PlaceRecovery open(String directory, Set<String> found, List<Step> steps) {
         for (String other : found) {
             if (!other.equals(directory)) {
-                steps.add(new Step.DeleteOld(other));
+                steps.add(new Step.MarkStray(other));
             }
         }
-        new TreeSet<>(aside).forEach(other -> steps.add(new Step.DeleteAside(other)));
         return new PlaceRecovery(Optional.of(directory), steps, Optional.empty());
     }
 }

@@ -55,15 +55,15 @@ class PlaceRecoveryTest {
         recorded = "b";
         copies = Set.of("b");
         assertThat(recovery().opensIn()).contains("b");
-        assertThat(recovery().steps()).containsExactly(new Step.FinishMove("b"), new Step.DeleteOld("a"));
+        assertThat(recovery().steps()).containsExactly(new Step.FinishMove("b"), new Step.MarkStray("a"));
     }
 
     @Test
-    void filesThatAMoveLeftBehindAreDeleted() {
+    void filesThatAMoveLeftBehindAreStray() {
         recorded = "b";
         found = Set.of("a", "b");
         assertThat(recovery().opensIn()).contains("b");
-        assertThat(recovery().steps()).containsExactly(new Step.DeleteOld("a"));
+        assertThat(recovery().steps()).containsExactly(new Step.MarkStray("a"));
     }
 
     @Test
@@ -80,16 +80,23 @@ class PlaceRecoveryTest {
         online = Set.of("a", "c");
         assertThat(recovery().opensIn()).isEmpty();
         assertThat(recovery().lost()).contains(Lost.DIRECTORY_AWAY);
-        assertThat(recovery().steps()).containsExactly(new Step.SetAside("a"));
+        assertThat(recovery().steps()).containsExactly(new Step.MarkStray("a"));
     }
 
     @Test
-    void filesSetAsideGoWhenTheDirectoryIsBack() {
+    void strayFilesAreNotDeletedWhenTheDirectoryIsBack() {
         recorded = "b";
         found = Set.of("b");
         aside = Set.of("a");
         assertThat(recovery().opensIn()).contains("b");
-        assertThat(recovery().steps()).containsExactly(new Step.DeleteAside("a"));
+        assertThat(recovery().steps()).isEmpty();
+    }
+
+    @Test
+    void keepsTheCopyOfAMoveWhoseOriginalIsMissing() {
+        found = Set.of();
+        copies = Set.of("b");
+        assertThat(recovery().steps()).containsExactly(new Step.KeepCopy("b"));
     }
 
     @Test
@@ -105,7 +112,7 @@ class PlaceRecoveryTest {
         found = Set.of("a", "b");
         assertThat(recovery().opensIn()).isEmpty();
         assertThat(recovery().lost()).contains(Lost.AMBIGUOUS);
-        assertThat(recovery().steps()).containsExactly(new Step.SetAside("a"), new Step.SetAside("b"));
+        assertThat(recovery().steps()).containsExactly(new Step.MarkStray("a"), new Step.MarkStray("b"));
     }
 
     /**
@@ -127,7 +134,7 @@ class PlaceRecoveryTest {
                 }
                 assertThat(disk.found).containsExactly(newest);
                 assertThat(disk.copies).isEmpty();
-                assertThat(disk.aside).isEmpty();
+                assertThat(disk.aside).doesNotContain(newest);
             }
         }
     }
@@ -165,12 +172,11 @@ class PlaceRecoveryTest {
                         found.add(finish.directory());
                     }
                     case Step.DeleteCopy copy -> copies.remove(copy.directory());
-                    case Step.DeleteOld old -> found.remove(old.directory());
-                    case Step.SetAside stray -> {
+                    case Step.KeepCopy copy -> copies.remove(copy.directory());
+                    case Step.MarkStray stray -> {
                         found.remove(stray.directory());
                         aside.add(stray.directory());
                     }
-                    case Step.DeleteAside stray -> aside.remove(stray.directory());
                 }
             }
             recovery.opensIn().ifPresent(directory -> recorded = directory);

@@ -35,6 +35,7 @@ import org.pcollections.TreePMap;
  * @param balance what the balancer remembers
  * @param highestRetiredNodeId the highest node id that was reserved or unregistered; no new node gets it or a lower one
  * @param links the links by which this cluster mirrors others
+ * @param deletedTopics the topics that were deleted last
  */
 public record MetadataImage(
         long index,
@@ -50,7 +51,8 @@ public record MetadataImage(
         PSortedMap<String, String> metricNames,
         BalanceState balance,
         int highestRetiredNodeId,
-        Links links) {
+        Links links,
+        DeletedTopics deletedTopics) {
 
     /** Creates an image without users, access rules and quotas, and with the metric names that follow from its topics. */
     public MetadataImage(
@@ -77,7 +79,8 @@ public record MetadataImage(
                 inMetrics(topics.keySet()),
                 BalanceState.NONE,
                 0,
-                Links.NONE);
+                Links.NONE,
+                DeletedTopics.NONE);
     }
 
     private static PSortedMap<String, String> inMetrics(Collection<String> topics) {
@@ -234,6 +237,18 @@ public record MetadataImage(
         });
     }
 
+    /** Returns this image without a topic, and with the permission to erase its records. */
+    public MetadataImage withTopicDeleted(TopicInfo topic) {
+        MetadataImage without = withoutTopic(topic);
+        return has(FeatureLevels.Feature.DELETED_TOPICS)
+                ? without.withDeletedTopics(deletedTopics.with(topic.id()))
+                : without;
+    }
+
+    public MetadataImage withDeletedTopics(DeletedTopics next) {
+        return with(copy -> copy.deletedTopics = next);
+    }
+
     public MetadataImage withConfigs(ConfigResource resource, Map<String, String> values) {
         return with(copy -> copy.configs = values.isEmpty() ? configs.minus(resource) : configs.plus(resource, values));
     }
@@ -289,6 +304,7 @@ public record MetadataImage(
         BalanceState balance = balance();
         int highestRetiredNodeId = highestRetiredNodeId();
         Links links = links();
+        DeletedTopics deletedTopics = deletedTopics();
 
         MetadataImage toImage() {
             return new MetadataImage(
@@ -305,7 +321,8 @@ public record MetadataImage(
                     metricNames,
                     balance,
                     highestRetiredNodeId,
-                    links);
+                    links,
+                    deletedTopics);
         }
     }
 }

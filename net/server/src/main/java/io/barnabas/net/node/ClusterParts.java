@@ -211,13 +211,10 @@ final class ClusterParts {
     }
 
     /** Starts the background tasks of a registered node: the reconciler and the duties. */
-    void startDuties(
-            MetadataQuorum quorum,
-            PartitionHost host,
-            Readiness readiness,
-            ListedTopics topics,
-            ScheduledThreadPoolExecutor control)
+    void startDuties(NodeBroker broker, Readiness readiness, ListedTopics topics, ScheduledThreadPoolExecutor control)
             throws NodeStartException {
+        MetadataQuorum quorum = broker.quorum();
+        PartitionHost host = broker.partitions();
         Reconciler reconciler = new Reconciler(
                 config.nodeId(),
                 context.incarnation(),
@@ -244,6 +241,7 @@ final class ClusterParts {
                         .repeatOn(partitions),
                 readiness.duty().repeatOn(partitions),
                 isr.duty().repeatOn(partitions),
+                new SetAsideCleaner(broker).duty().repeatOn(context.startDutyThread("set-aside-cleaner")),
                 topics.duty().repeatOn(control),
                 ClientSecurity.tokenExpiry(config, quorum).repeatOn(control));
         stopSteps.add("the duties", () -> duties.forEach(duty -> duty.cancel(false)));

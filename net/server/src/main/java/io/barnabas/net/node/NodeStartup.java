@@ -162,7 +162,7 @@ final class NodeStartup {
             listener.bind();
         }
         await(member.join(config.heartbeatInterval()));
-        recovery.keepUnknownReplicas(quorum.image(), host);
+        recovery.registered();
         await(FirstUsers.bringIn(config.metadataDir(), quorum));
         ListedTopics topics = new ListedTopics(
                 quorum, NodeKeys.CREATE_TOPICS.in(config.broker().explicit()));
@@ -171,7 +171,7 @@ final class NodeStartup {
         boolean isRecovering = RecoveryState.of(quorum.image()).isUnfinished();
         if (isRecovering) {
             obstacle = "the node is starting: waiting for the recovery of the metadata quorum to finish";
-            cluster.startDuties(quorum, host, readiness, topics, control);
+            cluster.startDuties(broker, readiness, topics, control);
             RecoveryFinisher finisher = new RecoveryFinisher(broker, progress);
             stopSteps.add("the recovery", finisher::close);
             await(finisher.finished());
@@ -184,7 +184,7 @@ final class NodeStartup {
                 Duration.ofNanos(System.nanoTime() - begun).toMillis());
 
         if (!isRecovering) {
-            cluster.startDuties(quorum, host, readiness, topics, control);
+            cluster.startDuties(broker, readiness, topics, control);
         }
         balancer.start();
         stopSteps.add("the links", linkService::close);

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.ImageDiff;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.net.node.rules.ErasureRule;
 import io.barnabas.net.node.rules.ReconcilePlan;
 import io.barnabas.net.node.rules.ReconcilePlan.Action;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
@@ -179,16 +181,18 @@ final class Reconciler implements AutoCloseable {
         try {
             return switch (action) {
                 case Action.Add add -> host.add(add.spec());
-                case Action.Remove remove when isDeleted(remove.partitionId()) -> host.delete(remove.partitionId());
-                case Action.Remove remove -> host.remove(remove.partitionId());
+                case Action.Remove remove -> remove(remove.partitionId());
             };
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private boolean isDeleted(UUID partitionId) {
-        return image.topicOf(partitionId).isEmpty();
+    private CompletableFuture<Void> remove(UUID id) {
+        Optional<String> seenAs = Optional.ofNullable(told.get(id)).map(PartitionSpec::topic);
+        return image.topicOf(id).isPresent()
+                ? host.remove(id)
+                : host.removeWithTopic(id, ErasureRule.isDeleted(image, id, seenAs));
     }
 
     private void taken(Action action, Throwable error) {

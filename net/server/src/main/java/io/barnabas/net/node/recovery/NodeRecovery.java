@@ -1,13 +1,9 @@
 package io.barnabas.net.node.recovery;
 
-import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.StoredMetadata;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RecoveryState;
-import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.raft.RecoveryEpoch;
 import io.barnabas.net.raft.RecoveryGate;
@@ -16,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -34,7 +29,6 @@ public final class NodeRecovery implements RecoveryGate {
     private static final int MOST_REPORTED = 1_000;
 
     private final int nodeId;
-    private final DataDirectories directories;
     private final RecoveryFiles files;
     private final Runnable restart;
     private final CompletableFuture<MetadataQuorum> quorum = new CompletableFuture<>();
@@ -46,7 +40,6 @@ public final class NodeRecovery implements RecoveryGate {
 
     private NodeRecovery(DataDirectories directories, RecoveryEpoch own, Runnable restart) {
         this.nodeId = directories.metadata().identity().nodeId();
-        this.directories = directories;
         this.files = RecoveryFiles.of(directories);
         this.own = own;
         this.restart = restart;
@@ -155,39 +148,10 @@ public final class NodeRecovery implements RecoveryGate {
         });
     }
 
-    /**
-     * Keeps the files of the replicas that the recovered metadata does not give to this node, which is about to delete them.
-     * The lost voters may have created or moved them. Does so once after a recovery.
-     *
-     * @param image one in which this node has registered
-     */
-    public synchronized void keepUnknownReplicas(MetadataImage image, PartitionHost host) throws IOException {
-        if (!files.pending().equals(Optional.of(own))) {
-            return;
-        }
-        Map<UUID, Long> incarnations = host.incarnations();
-        for (WrittenReplica replica : WrittenReplica.allIn(directories)) {
-            ReplicaName name = new ReplicaName(nodeId, incarnations.getOrDefault(replica.partitionId(), -1L));
-            if (image.partitionOf(replica.partitionId())
-                    .filter(partition -> goesOn(partition, name))
-                    .isEmpty()) {
-                LOG.warn(
-                        "the recovered metadata does not include this node's replica of {}; its files"
-                                + " are kept in {}",
-                        replica.name(),
-                        replica.keep(own));
-            }
-        }
-        if (WrittenReplica.onlineIn(directories).size()
-                == directories.logDirectories().size()) {
+    /** Notes that the node has registered in its recovery epoch, which is then no longer pending. */
+    public synchronized void registered() throws IOException {
+        if (files.pending().equals(Optional.of(own))) {
             files.clearPending();
         }
-    }
-
-    /** The only member of a partition goes on with the files that it finds, whatever name they have. */
-    private static boolean goesOn(PartitionInfo partition, ReplicaName name) {
-        return partition.members().nameOn(name.node()).equals(Optional.of(name))
-                || partition.replicas().equals(List.of(name.node()))
-                        && partition.members().learners().isEmpty();
     }
 }

@@ -23,7 +23,7 @@ import org.apache.kafka.common.utils.Utils;
  *   recovery-epoch                  in each data directory, so that it outlasts the loss of one, and in metadata/,
  *                                   with which it is replaced or copied
  *   recovery-pending                a later epoch that the node has heard of; stays while the node is shut out, and else until
- *                                   its replicas were compared with the recovered metadata
+ *                                   it has registered
  *   metadata-recovered.tmp/         a new Raft storage that is being written
  *   metadata-recovered/             a complete one, which is about to replace metadata/
  *   metadata-before-recovery-TIME/  the one that it has replaced
@@ -131,12 +131,12 @@ final class RecoveryFiles {
         return root.resolve("metadata-recovered");
     }
 
-    static void rename(Path from, Path to) throws IOException {
+    private static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         force(to.resolveSibling("."));
     }
 
-    static void force(Path path) throws IOException {
+    private static void force(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -4,10 +4,8 @@ import io.barnabas.log.directory.LogDirectoryConfig;
 import io.barnabas.log.directory.PartitionProperties;
 import io.barnabas.log.directory.StoredReplicas;
 import io.barnabas.net.node.data.DataDirectories;
-import io.barnabas.net.raft.RecoveryEpoch;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +14,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.kafka.common.utils.Utils;
 
 /** The directory of a replica that has been written to. */
 record WrittenReplica(UUID partitionId, Path logDirectory) {
@@ -74,44 +71,5 @@ record WrittenReplica(UUID partitionId, Path logDirectory) {
         } catch (IOException e) {
             return partitionId.toString();
         }
-    }
-
-    /**
-     * Keeps the files in a directory that the node never deletes, unless that was done before, and returns it. They are hard
-     * links where the file system has those.
-     */
-    Path keep(RecoveryEpoch epoch) throws IOException {
-        Path home = logDirectory.resolve("partitions-before-recovery-" + epoch.timeMs());
-        Path kept = home.resolve(partitionId.toString());
-        if (Files.exists(kept)) {
-            return kept;
-        }
-        Path draft = Files.createDirectories(home).resolve(partitionId + ".tmp");
-        Utils.delete(draft.toFile());
-        link(path(), draft);
-        RecoveryFiles.rename(draft, kept);
-        RecoveryFiles.force(logDirectory);
-        return kept;
-    }
-
-    private static void link(Path from, Path to) throws IOException {
-        if (Files.isDirectory(from)) {
-            Files.createDirectory(to);
-            try (Stream<Path> entries = Files.list(from)) {
-                for (Path entry : entries.toList()) {
-                    link(entry, to.resolve(entry.getFileName()));
-                }
-            }
-        } else {
-            try {
-                Files.createLink(to, from);
-            } catch (NoSuchFileException e) {
-                // A temporary file of the replica, which runs.
-                return;
-            } catch (IOException | UnsupportedOperationException e) {
-                Files.copy(from, to);
-            }
-        }
-        RecoveryFiles.force(to);
     }
 }

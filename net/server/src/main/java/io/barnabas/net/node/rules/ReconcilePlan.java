@@ -46,7 +46,7 @@ public record ReconcilePlan(List<Action> actions) {
             }
         }
 
-        /** Stops a replica that the metadata does not give to this node, and deletes its files. */
+        /** Stops a replica that the metadata does not give to this node. The {@link ErasureRule} decides about its files. */
         record Remove(UUID partitionId) implements Action {}
     }
 

@@ -1,0 +1,149 @@
+package io.barnabas.net.node;
+
+import io.barnabas.log.directory.SetAsideLog;
+import io.barnabas.log.directory.SetAsideLog.Reason;
+import io.barnabas.log.directory.SetAsideStore;
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.client.ReplicaCondition;
+import io.barnabas.net.health.NodeReports;
+import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.node.rules.ErasureRule;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Applies the {@link ErasureRule} to the logs that this node has set aside. It blocks, so it needs a thread of its own. */
+final class SetAsideCleaner {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SetAsideCleaner.class);
+
+    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** Logs that have waited long enough to be reported are checked in one pass of so many. */
+    private static final int SLOW_PASSES = 10;
+
+    private final Broker broker;
+    private final SetAsideStore store;
+    private long passes;
+
+    SetAsideCleaner(Broker broker) {
+        this.broker = broker;
+        this.store = broker.partitions().setAside();
+    }
+
+    Duty duty() {
+        return new Duty("checking the files that were set aside", PAUSE, this::pass);
+    }
+
+    private void pass() {
+        long nowMs = System.currentTimeMillis();
+        boolean checksAll = passes++ % SLOW_PASSES == 0;
+        List<SetAsideLog> undecided = store.list().stream()
+                .filter(log -> log.reason() == Reason.UNCONFIRMED && (checksAll || !log.isReported(nowMs)))
+                .toList();
+        Map<UUID, Set<Integer>> holders = askLeaders(undecided);
+        // A leader that a recovery has deposed still answers, so the metadata must be newer than the answers.
+        if (undecided.stream().allMatch(log -> decide(log, holders, nowMs).equals(Optional.of(log.reason())))
+                || !catchUp()) {
+            return;
+        }
+        for (SetAsideLog log : undecided) {
+            if (Thread.currentThread().isInterrupted()) {
+                return;
+            }
+            apply(log, decide(log, holders, nowMs));
+        }
+    }
+
+    private Optional<Reason> decide(SetAsideLog log, Map<UUID, Set<Integer>> holders, long nowMs) {
+        return ErasureRule.reasonToKeep(
+                log,
+                holders.getOrDefault(log.partitionId(), Set.of()),
+                broker.quorum().image(),
+                nowMs);
+    }
+
+    private void apply(SetAsideLog log, Optional<Reason> reasonToKeep) {
+        try {
+            if (reasonToKeep.isEmpty()) {
+                store.delete(log.id());
+            } else if (reasonToKeep.get() != log.reason()) {
+                store.setReason(log.id(), reasonToKeep.get());
+                LOG.warn(
+                        "the files of {}-{} stay set aside because {}; see 'barnabas set-aside list'",
+                        log.topic(),
+                        log.partition(),
+                        reasonToKeep.get().description());
+            }
+        } catch (IOException e) {
+            LOG.warn("cannot erase or rename {}, and will retry: {}", log.path(), e.toString());
+        }
+    }
+
+    /** Returns the voters that the leaders reach, by partition id, without the partitions whose leader does not answer. */
+    private Map<UUID, Set<Integer>> askLeaders(List<SetAsideLog> logs) {
+        MetadataImage image = broker.quorum().image();
+        Map<NodeInfo, Map<TopicPartition, UUID>> byLeader = new HashMap<>();
+        for (SetAsideLog log : logs) {
+            UUID id = log.partitionId();
+            image.partitionOf(id)
+                    .flatMap(partition -> image.node(partition.leader()))
+                    .filter(leader -> !leader.fenced())
+                    .ifPresent(leader -> byLeader.computeIfAbsent(leader, _ -> new HashMap<>())
+                            .put(
+                                    new TopicPartition(
+                                            image.topicOf(id).orElseThrow().name(), log.partition()),
+                                    id));
+        }
+        Map<UUID, Set<Integer>> holders = new ConcurrentHashMap<>();
+        succeeds(CompletableFuture.allOf(byLeader.entrySet().stream()
+                .map(led -> ask(led.getKey(), led.getValue(), holders))
+                .toArray(CompletableFuture[]::new)));
+        return Map.copyOf(holders);
+    }
+
+    private CompletableFuture<Void> ask(
+            NodeInfo leader, Map<TopicPartition, UUID> ids, Map<UUID, Set<Integer>> holders) {
+        return broker.peers()
+                .ask(leader, ReplicaCondition.FIRST_VERSION, ReplicaCondition.request(ids.keySet()), TIMEOUT)
+                .thenApply(answer -> NodeReports.read((DescribeLogDirsResponseData) answer, Map.of()))
+                .thenAccept(report -> ids.forEach(
+                        (name, id) -> Optional.ofNullable(report.replicas().get(name))
+                                .flatMap(replica -> replica.leadership())
+                                .filter(leadership -> !leadership.isStalled())
+                                .ifPresent(leadership -> holders.put(id, leadership.reached()))));
+    }
+
+    private boolean catchUp() {
+        return succeeds(broker.quorum().propose(MetadataCommand.NOTHING));
+    }
+
+    private static boolean succeeds(CompletableFuture<?> request) {
+        try {
+            request.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("no response; the next pass asks again", e);
+        }
+        return false;
+    }
+}

@@ -1,0 +1,106 @@
+package io.barnabas.net.node.rules;
+
+import io.barnabas.log.directory.SetAsideLog;
+import io.barnabas.log.directory.SetAsideLog.Reason;
+import io.barnabas.metadata.rules.QuorumRecoveryRules;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.PartitionMembers;
+import io.barnabas.metadata.rules.image.ReplicaName;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether a node may erase the files of a replica that it no longer runs. It may if the topic was deleted, or if
+ * enough other replicas hold every committed record. All other files stay set aside until an operator deletes them.
+ */
+public final class ErasureRule {
+
+    private static final int MIN_COPIES = 2;
+
+    private ErasureRule() {}
+
+    /**
+     * Whether the topic of a partition is known to have been deleted.
+     *
+     * @param seenAs the topic's name, if this process has seen the topic in the metadata. Below the feature level that lists
+     *     deleted topics, a topic that vanishes afterwards was deleted, unless a reversal has replaced it
+     */
+    public static boolean isDeleted(MetadataImage image, UUID partitionId, Optional<String> seenAs) {
+        if (image.topicOf(partitionId).isPresent()) {
+            return false;
+        }
+        return image.has(FeatureLevels.Feature.DELETED_TOPICS)
+                ? image.deletedTopics().contains(partitionId)
+                : seenAs.filter(topic -> !hasForked(image, topic)).isPresent();
+    }
+
+    /**
+     * Returns why a log must stay set aside; empty if it may be erased.
+     *
+     * @param holders the nodes of the voters that the partition's leader has reached since the log was set aside; none if no
+     *     leader has answered
+     * @param image has every change that was committed before the leader answered
+     */
+    public static Optional<Reason> reasonToKeep(
+            SetAsideLog log, Set<Integer> holders, MetadataImage image, long nowMs) {
+        if (log.reason() != Reason.UNCONFIRMED) {
+            return Optional.of(log.reason());
+        }
+        PartitionInfo partition = image.partitionOf(log.partitionId()).orElse(null);
+        if (partition == null) {
+            if (isDeleted(image, log.partitionId(), Optional.empty())) {
+                // An operator who has seen the log may have deleted the topic in order to restore it from there.
+                return log.isReported(nowMs) ? Optional.of(Reason.DELETED) : Optional.empty();
+            }
+            return Optional.of(hasForked(image, log.topic()) ? Reason.REVERSED : Reason.UNLISTED);
+        }
+        if (log.generation() > partition.members().generation()) {
+            return Optional.of(Reason.UNLISTED);
+        }
+        if (mayPredateRecovery(log.generation(), partition)) {
+            return Optional.of(Reason.RECOVERED);
+        }
+        if (partition.truncations().stream().anyMatch(truncation -> truncation.generation() > log.generation())) {
+            return Optional.of(Reason.REVERSED);
+        }
+        // The log belongs to the partition's present history, so Raft has kept its committed records on a majority.
+        return hasEnoughCopies(partition, holders) ? Optional.empty() : Optional.of(Reason.UNCONFIRMED);
+    }
+
+    private static boolean hasEnoughCopies(PartitionInfo partition, Set<Integer> holders) {
+        long copies =
+                partition.members().voters().stream().filter(holders::contains).count();
+        return 2 * copies > partition.members().current().size()
+                && copies >= Math.min(MIN_COPIES, partition.wanted().size());
+    }
+
+    /**
+     * The metadata does not have the index of a recovery, but bounds for it. A recovery of the quorum skips indexes, and after
+     * a recovery of the partition, all replicas on other nodes than the chosen one were named later.
+     */
+    private static boolean mayPredateRecovery(long generation, PartitionInfo partition) {
+        PartitionInfo.Recovery recovery = partition.recovery().orElse(null);
+        if (recovery == null) {
+            return false;
+        }
+        PartitionMembers members = partition.members();
+        long latestIndex = Stream.of(members.current(), members.next(), members.learners())
+                .flatMap(List::stream)
+                .filter(name -> name.node() != recovery.node())
+                .mapToLong(ReplicaName::incarnation)
+                .reduce(members.generation(), Math::min);
+        return generation < latestIndex || members.generation() - generation > QuorumRecoveryRules.SKIPPED_INDEXES / 2;
+    }
+
+    /** Whether the topic of that name belongs to a link that was reversed or failed over. */
+    private static boolean hasForked(MetadataImage image, String topic) {
+        return image.topic(topic).stream()
+                .flatMap(known -> image.links().all().stream().flatMap(link -> link.mirror(known.id()).stream()))
+                .anyMatch(mirror -> !mirror.forkOffsets().isEmpty());
+    }
+}
