@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.journal.JournalConfig;
+import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.DiskFaults;
 import java.io.IOException;
@@ -168,6 +170,45 @@ class JournalTest {
         assertThat(hosts.host(NODE).remains(partition).get()).contains(new LogRemains(0, 3, 0));
         hosts.recover(NODE, partition);
         assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    @Test
+    void theJournalOutlivesTheLossOfItsMarkAndOfLaterStarts() throws Exception {
+        losePower();
+        TestFolders.delete(journal().resolveSibling("replicas"));
+        hosts.start(NODE);
+        assertThat(append(hosts.create("later", LogConfig.DEFAULT), "x")).isInstanceOf(AppendOutcome.Appended.class);
+        hosts.stop(NODE);
+        hosts.start(NODE);
+        assertThat(hosts.host(NODE).remains(partition).get()).contains(new LogRemains(0, 3, 0));
+        hosts.recover(NODE, partition);
+        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    @Test
+    void aReplicaThatIsRemovedBeforeItCouldReplayIsSetAsideWithItsBatches() throws Exception {
+        losePower();
+        TestFolders.delete(journal().resolveSibling("replicas"));
+        hosts.start(NODE);
+        hosts.host(NODE).remove(partition).get();
+        assertJournalIsSetAside(hosts.host(NODE));
+    }
+
+    @Test
+    void batchesOfAReplicaThatOnlyTheJournalKnowsAreSetAside() throws Exception {
+        losePower();
+        TestFolders.delete(journal().resolveSibling("replicas"));
+        TestFolders.delete(journal().resolveSibling("partitions"));
+        Files.delete(hosts.directory(NODE).resolve("replica-places"));
+        assertJournalIsSetAside(hosts.open(NODE, LogConfig.DEFAULT));
+    }
+
+    private void assertJournalIsSetAside(PartitionHost host) {
+        assertThat(host.setAside().list()).singleElement().satisfies(log -> {
+            assertThat(log.partitionId()).isEqualTo(partition);
+            assertThat(log.path().resolve(SetAsideLog.JOURNALED))
+                    .hasSize(3L * Batches.of("a").remaining());
+        });
     }
 
     @Test

@@ -2,8 +2,11 @@ package io.barnabas.metadata.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange.Kind;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.ReplicaName;
@@ -179,6 +182,45 @@ class ReassignmentRulesTest {
         propose(new MetadataCommand.RegisterNode(
                 "c", 2, new UUID(2, 2), List.of(), "m:2", "p:2", Optional.empty(), new UUID(9, 9)));
         assertThat(voters()).containsExactlyInAnyOrder(1, 3);
+    }
+
+    @Test
+    void aMemberWhoseDiskReturnsResumesOnlyIfThePartitionNeedsIt() {
+        image = image.withFeatureLevel(FeatureLevels.Feature.RETURNING_DISKS.level());
+        Map<UUID, Long> kept = loseDisks(2, 3);
+        registerWithOtherDisk(2, kept);
+        assertThat(voters()).containsExactlyInAnyOrder(1, 2);
+        registerWithOtherDisk(3, kept);
+        assertThat(voters()).containsExactlyInAnyOrder(1, 2);
+    }
+
+    @Test
+    void aMemberDoesNotResumeAtLevel8OrOnceItsReplacementVotes() {
+        image = image.withFeatureLevel(8);
+        Map<UUID, Long> kept = loseDisks(2, 3);
+        registerWithOtherDisk(2, kept);
+        assertThat(voters()).containsExactly(1);
+        image = image.withFeatureLevel(FeatureLevels.Feature.RETURNING_DISKS.level());
+        propose(new MetadataCommand.ChangeMembers(
+                List.of(new MembersChange(TOPIC, 0, partition().members().generation(), Kind.BEGIN, List.of(1, 2)))));
+        registerWithOtherDisk(2, kept);
+        assertThat(voters()).containsExactly(1);
+    }
+
+    /** Returns the replica that each of the lost disks has. */
+    private Map<UUID, Long> loseDisks(int... nodes) {
+        long incarnation = partition().members().nameOn(1).orElseThrow().incarnation();
+        for (int node : nodes) {
+            registerWithOtherDisk(node, Map.of());
+        }
+        return Map.of(PartitionIds.of(TOPIC, 0), incarnation);
+    }
+
+    private void registerWithOtherDisk(int node, Map<UUID, Long> kept) {
+        UUID fresh = new UUID(index, node);
+        assertThat(propose(new MetadataCommand.RegisterNode(
+                        "c", node, fresh, List.of(), "m", "p", Optional.empty(), fresh, kept, FeatureLevels.NEWEST)))
+                .isEmpty();
     }
 
     @Test

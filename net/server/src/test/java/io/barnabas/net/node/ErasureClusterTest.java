@@ -1,0 +1,99 @@
+package io.barnabas.net.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.barnabas.net.node.data.DataDirectories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes erase the files that other replicas or a deletion have made unnecessary, and no others. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("cluster")
+class ErasureClusterTest {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final TopicPartition ONLY = new TopicPartition("only", 0);
+    private static final TopicPartition DELETED = new TopicPartition("deleted", 0);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aDiskThatReturnsServesItsOnlyReplicaAndErasesTheRest() throws Exception {
+        try (LocalNodes nodes = new LocalNodes(directory, 2, 1, Map.of("balance.mode", "off"));
+                Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
+            nodes.startAll();
+            for (TopicPartition partition : List.of(ONLY, DELETED)) {
+                admin.createTopics(List.of(new NewTopic(partition.topic(), Map.of(0, List.of(2)))))
+                        .all()
+                        .get();
+                nodes.produce(partition, 0, 3);
+            }
+            Path data = nodes.config(2).metadataDir();
+            nodes.stop(2);
+            Path realDisk = Files.move(data, directory.resolve("unmounted"));
+            DataDirectories.format(nodes.config(2), nodes.clusterId());
+            nodes.start(2);
+            admin.deleteTopics(List.of(DELETED.topic())).all().get();
+            nodes.stop(2);
+            Utils.delete(data.toFile());
+            Files.move(realDisk, data);
+            nodes.start(2);
+            assertThat(nodes.readAll(ONLY)).containsExactly("v0", "v1", "v2");
+
+            admin.alterPartitionReassignments(Map.of(ONLY, Optional.of(new NewPartitionReassignment(List.of(1)))))
+                    .all()
+                    .get();
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(replicasIn(data)).isEmpty());
+            assertThat(nodes.readAll(ONLY)).containsExactly("v0", "v1", "v2");
+        }
+    }
+
+    @Test
+    void aClusterThatIsFoundedAgainWithItsIdKeepsTheOldRecords() throws Exception {
+        try (LocalNodes nodes = new LocalNodes(directory, 1)) {
+            nodes.startAll();
+            nodes.produce(ONLY, 0, 3);
+            nodes.stop(1);
+            Path data = nodes.config(1).metadataDir();
+            Path old = Files.move(data, directory.resolve("old"));
+            DataDirectories.format(nodes.config(1), nodes.clusterId());
+            nodes.start(1);
+            nodes.stop(1);
+            Utils.delete(data.resolve("partitions").toFile());
+            Files.move(old.resolve("partitions"), data.resolve("partitions"));
+            nodes.start(1);
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(replicasIn(data))
+                            .singleElement()
+                            .asString()
+                            .endsWith(".unlisted.aside"));
+            assertThat(replicasIn(data).getFirst().resolve("log/00000000000000000000.log"))
+                    .isNotEmptyFile();
+        }
+    }
+
+    private static List<Path> replicasIn(Path data) throws IOException {
+        try (Stream<Path> entries = Files.list(data.resolve("partitions"))) {
+            return entries.toList();
+        }
+    }
+}
