@@ -6,6 +6,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -122,6 +123,27 @@ class ArchitectureTest {
                     "org.apache.kafka.common.message..",
                     "org.apache.kafka.common.requests..")
             .because("a partition knows records and bytes, not requests; handlers in net translate");
+
+    private static final String MAY_ERASE = String.join("|", """
+            AbortedTransactions CleanShutdown CleanedOffset DeferredFiles DirectSegmentFiles
+            FilterFile IndexReader IndexStore JournalFiles LogDirectory LogFilters LogSalvage
+            PlaceScan ProducerSnapshot Replacement ReplicaCopy ReserveFile ScratchSegment Segment
+            SegmentFile SegmentList SegmentRecovery SegmentSwap SwapRecovery
+            """.strip().split("\\s+"));
+
+    @ArchTest
+    static final ArchRule filesAreErasedInKnownPlaces = noClasses()
+            .that()
+            .resideInAPackage("io.barnabas.log..")
+            .and()
+            .haveNameNotMatching(".*\\.(" + MAY_ERASE + ")(\\$.*)?")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "a file is deleted or truncated",
+                    access -> access.getTarget()
+                            .getFullName()
+                            .matches(".*\\.(Files|Utils|FileChannel|SegmentFiles?)\\.(delete|truncate).*")))
+            .because("records are erased only for a checked reason; see docs/contribute/decisions/erasing-records.md");
 
     @ArchTest
     static final ArchRule netDoesNotKnowTheCli = noClasses()

@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
             "Recover partitions that have permanently lost a majority of their replicas.",
             "Each partition continues from the single replica that preserves the most records. A damaged"
                     + " replica keeps the records that can still be read. Acknowledged records that are missing from"
-                    + " the chosen replica are LOST, and the other replicas are deleted. The command shows the plan"
+                    + " the chosen replica are LOST, and the other replicas are set aside. The command shows the plan"
                     + " first and asks for confirmation.",
             "The exit code is 0 only when all selected partitions can commit afterwards."
         },
