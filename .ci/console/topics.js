@@ -124,7 +124,7 @@ async function sending({ page, visit, see, button, command, confirm, cancel, dia
     // The command sends with Kafka's Java producer, which has chosen the partition.
     assert.deepEqual(byPage, byCommand)
   }
-  assert.deepEqual(Object.entries(having('9007199254740993')[0].headers), [['__proto__', [AWKWARD, 'second']]])
+  assert.deepEqual(Object.entries(having('9007199254740993')[0].headers), [['__proto__', [`base64:${Buffer.from(AWKWARD).toString('base64')}`, 'second']]])
   assert.deepEqual(having('"decodedKey":"gone"').map(one => [one.partition, one.value]), [[2, null]])
   assert.deepEqual(having('"decodedKey":"plain"').map(one => one.value), [AWKWARD])
 

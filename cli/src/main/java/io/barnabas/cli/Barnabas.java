@@ -175,6 +175,8 @@ public final class Barnabas implements Callable<Integer> {
         commandLine.registerConverter(double.class, new DecimalConverter());
         commandLine.registerConverter(Double.class, new DecimalConverter());
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
+        // A key or a name may begin with @, which picocli would take for a file of arguments.
+        commandLine.setExpandAtFiles(false);
         // Examples are for copying: picocli would break them at 80 columns, where no shell goes on.
         Map<String, IHelpSectionRenderer> sections = new HashMap<>(commandLine.getHelpSectionMap());
         sections.put(UsageMessageSpec.SECTION_KEY_FOOTER, Barnabas::footer);

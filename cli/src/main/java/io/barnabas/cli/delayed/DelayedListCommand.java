@@ -4,6 +4,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Controls;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.net.client.BytesText;
 import io.barnabas.net.client.ScheduleMessages.Entry;
 import io.barnabas.net.client.ScheduleMessages.Page;
 import java.time.Instant;
@@ -117,7 +118,7 @@ final class DelayedListCommand implements Runnable {
     private static Map<String, Object> row(Entry record, boolean withRefusal) {
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("due", Instant.ofEpochMilli(record.dueMs()));
-        row.put("key", record.key() == null ? null : cell(record.key()));
+        row.put("key", record.key() == null ? null : BytesText.ofKeyInTable(BytesText.bytes(record.key())));
         row.put("value", record.value() == null ? "(tombstone)" : cell(record.value()));
         if (withRefusal) {
             row.put("refusal", record.refusal().isEmpty() ? null : record.refusal());

@@ -1,8 +1,7 @@
 package io.barnabas.cli.records;
 
-import java.nio.charset.StandardCharsets;
+import io.barnabas.net.client.BytesText;
 import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.header.internals.RecordHeader;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -11,11 +10,10 @@ final class HeaderConverter implements ITypeConverter<Header> {
 
     @Override
     public Header convert(String text) {
-        int equals = text.indexOf('=');
-        if (equals < 0) {
-            throw new TypeConversionException("'" + text + "' is not NAME=VALUE");
+        try {
+            return BytesText.header(text);
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
         }
-        return new RecordHeader(
-                text.substring(0, equals), text.substring(equals + 1).getBytes(StandardCharsets.UTF_8));
     }
 }

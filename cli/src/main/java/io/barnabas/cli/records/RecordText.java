@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
@@ -38,12 +39,12 @@ public final class RecordText {
 
     private static String line(ConsumerRecord<byte[], byte[]> record, DecodedRecord decoded) {
         return record.partition() + ":" + record.offset() + "  " + Instant.ofEpochMilli(record.timestamp()) + "  "
-                + (record.key() == null ? "-" : text(record.key(), decoded.key())) + "  "
-                + (record.value() == null ? "(tombstone)" : text(record.value(), decoded.value()));
+                + (record.key() == null ? "-" : text(decoded.key(), () -> BytesText.ofKeyInTable(record.key()))) + "  "
+                + (record.value() == null ? "(tombstone)" : text(decoded.value(), () -> BytesText.of(record.value())));
     }
 
-    private static String text(byte[] bytes, Optional<DecodedRecord.Part> decoded) {
-        return decoded.map(DecodedRecord.Part::json).orElseGet(() -> BytesText.of(bytes));
+    private static String text(Optional<DecodedRecord.Part> decoded, Supplier<String> stored) {
+        return decoded.map(DecodedRecord.Part::json).orElseGet(stored);
     }
 
     /** Adds what is decoded to the fields of JSON output. Key and value stay, so that the record can be written again. */
@@ -65,11 +66,11 @@ public final class RecordText {
         fields.put("offset", record.offset());
         fields.put("timestamp", record.timestamp());
         fields.put("leaderEpoch", record.leaderEpoch().orElse(null));
-        fields.put("key", record.key() == null ? null : BytesText.of(record.key()));
+        fields.put("key", record.key() == null ? null : BytesText.ofKey(record.key()));
         fields.put("value", record.value() == null ? null : BytesText.of(record.value()));
         HeadersJson headers = new HeadersJson();
         for (Header header : record.headers()) {
-            headers.add(header.key(), header.value() == null ? null : BytesText.of(header.value()));
+            headers.add(header.key(), header.value() == null ? null : BytesText.ofHeader(header.value()));
         }
         fields.put("headers", headers.values());
         addDecoded(fields, decoded);

@@ -42,7 +42,7 @@ public final class ScheduleMessages {
     /**
      * A waiting record. Key and value are {@link BytesText texts}.
      *
-     * @param isCut whether only the beginning of the key or of the value is given
+     * @param isCut whether only the beginning of the value is given
      * @param refusal the reason for which the topic has refused the record; empty if it has not
      */
     public record Entry(

@@ -101,7 +101,7 @@ final class DeadLettersPage implements Page {
                 "key",
                 excerpt(
                         letter.record().hasKey()
-                                ? BytesText.of(Utils.toArray(letter.record().key()))
+                                ? BytesText.ofKey(Utils.toArray(letter.record().key()))
                                 : null));
         shown.put(
                 "value",

@@ -16,7 +16,6 @@ import io.barnabas.net.schema.format.RecordDecoder;
 import io.barnabas.net.security.access.AccessControl;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,7 +69,8 @@ record FindPage(Broker broker, AccessControl control, SchemaRegistry schemas) im
                     visit.query("key").orElse(null),
                     visit.query("keyFormat").map(KeyFormat::named).orElse(KeyFormat.AUTO),
                     visit.query().getOrDefault("header", List.of()).stream()
-                            .map(FindPage::header)
+                            .map(BytesText::header)
+                            .map(header -> new Match.Header(header.key(), header.value()))
                             .toList(),
                     since.isPresent() ? ValuesPage.time(since.get()) : Long.MIN_VALUE,
                     until.isPresent() ? ValuesPage.time(until.get()) : Long.MAX_VALUE,
@@ -84,27 +84,19 @@ record FindPage(Broker broker, AccessControl control, SchemaRegistry schemas) im
         }
     }
 
-    private static Match.Header header(String text) {
-        String[] parts = text.split("=", 2);
-        if (parts.length < 2) {
-            throw new IllegalArgumentException("the header '" + text + "' is not NAME=VALUE");
-        }
-        return new Match.Header(parts[0], parts[1].getBytes(StandardCharsets.UTF_8));
-    }
-
     private static Map<String, Object> shown(String topic, Match match, RecordDecoder decoder) {
         HeadersJson headers = new HeadersJson();
         Map<String, byte[]> lastHeaders = new HashMap<>();
         for (Match.Header header : match.headers()) {
-            headers.add(header.name(), text(header.value()));
+            headers.add(header.name(), header.value() == null ? null : BytesText.ofHeader(header.value()));
             lastHeaders.put(header.name(), header.value());
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("partition", match.partition());
         fields.put("offset", match.offset());
         fields.put("timestamp", match.timestamp());
-        fields.put("key", text(match.key()));
-        fields.put("value", text(match.value()));
+        fields.put("key", match.key() == null ? null : BytesText.ofKey(match.key()));
+        fields.put("value", match.value() == null ? null : BytesText.of(match.value()));
         fields.put("headers", headers.values());
         if (match.cut()) {
             fields.put("cut", true);
@@ -129,10 +121,6 @@ record FindPage(Broker broker, AccessControl control, SchemaRegistry schemas) im
         fields.put("scannedBytes", findings.scannedBytes());
         fields.put("skippedBytes", findings.skippedBytes());
         return fields;
-    }
-
-    private static @Nullable String text(byte @Nullable [] bytes) {
-        return bytes == null ? null : BytesText.of(bytes);
     }
 
     private static @Nullable ByteBuffer buffer(byte @Nullable [] bytes) {

@@ -1,7 +1,6 @@
 package io.barnabas.net.http;
 
 import io.barnabas.log.rules.Pieces;
-import io.barnabas.net.client.BytesText;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -98,8 +97,8 @@ final class Finder implements Pieces {
         return length;
     }
 
-    /** Returns the first bytes as text, or in Base64 after {@code base64:} when they are not UTF-8. */
-    String text(int bytes) {
+    /** Returns the first bytes up to the end of a character. */
+    byte[] first(int bytes) {
         int end = Math.min(bytes, keptLength);
         if (end < length) {
             // A character may have been cut in the middle.
@@ -108,6 +107,6 @@ final class Finder implements Pieces {
             }
             end -= end > 0 && kept[end - 1] < 0 ? 1 : 0;
         }
-        return BytesText.of(Arrays.copyOf(kept, end));
+        return Arrays.copyOf(kept, end);
     }
 }

@@ -175,8 +175,8 @@ final class RecordScan implements RecordSearch.Partition<Map<String, Object>> {
             headerValue.begin();
             record.headerKey(headerName);
             boolean isNull = record.headerValue(headerValue) < 0;
-            String name = headerName.text(ALL);
-            String text = isNull ? null : headerValue.text(ALL);
+            String name = BytesText.of(headerName.first(ALL));
+            String text = isNull ? null : BytesText.ofHeader(headerValue.first(ALL));
             headers.add(name, text);
             if (name.equals(SchemaId.KEY_HEADER) || name.equals(SchemaId.VALUE_HEADER)) {
                 ids.compute(name, (same, earlier) -> text == null ? null : BytesText.bytes(text));
@@ -198,8 +198,8 @@ final class RecordScan implements RecordSearch.Partition<Map<String, Object>> {
         shown.put("partition", partition());
         shown.put("offset", record.offset());
         shown.put("timestamp", record.timestamp());
-        shown.put("key", hasKey ? key.text(wanted.whole() ? ALL : KEPT_KEY) : null);
-        shown.put("value", hasValue ? value.text(wanted.whole() ? ALL : KEPT_VALUE) : null);
+        shown.put("key", hasKey ? BytesText.ofKey(key.first(wanted.whole() ? ALL : KEPT_KEY)) : null);
+        shown.put("value", hasValue ? BytesText.of(value.first(wanted.whole() ? ALL : KEPT_VALUE)) : null);
         shown.put("headers", headers.values());
         if (cut) {
             shown.put("cut", true);
@@ -219,7 +219,7 @@ final class RecordScan implements RecordSearch.Partition<Map<String, Object>> {
     }
 
     private String json(DecodedRecord decoded) {
-        return decoded.value().map(DecodedRecord.Part::json).orElseGet(() -> value.text(ALL));
+        return decoded.value().map(DecodedRecord.Part::json).orElseGet(() -> BytesText.of(value.first(ALL)));
     }
 
     /** Returns the wanted fields as they are written, by their paths; of a long one only its beginning. */

@@ -99,14 +99,14 @@ public final class WaitingRecordsHandler
     }
 
     private static ScheduleMessages.Entry entry(Scheduled record) {
-        String key = record.key() == null ? null : BytesText.of(record.key());
+        String key = record.key() == null ? null : BytesText.ofKey(record.key());
         String value = record.value() == null ? null : BytesText.of(record.value());
         return new ScheduleMessages.Entry(
                 new Position(record.attemptMs(), record.id()),
                 record.dueMs(),
-                cut(key),
+                key,
                 cut(value),
-                isLong(key) || isLong(value),
+                isLong(value),
                 record.refusal());
     }
 

@@ -131,8 +131,8 @@ export const shell = word => /^(?!=)[\w.,:=@%+/-]+$/.test(word) ? word
   : INVISIBLE.test(word) ? `$'${[...word].map(letter => INVISIBLE.test(letter) || /['\\!]/.test(letter) ? escaped(letter) : letter).join('')}'`
   : `'${word.replaceAll("'", "'\\''")}'`
 
-/** Marks the positional arguments of a command, all of them if any is a name. `barnabas` would read the file NAME for `@NAME`. */
-export const operands = (...names) => names.map(name => ({ operand: String(name).replace(/^@(?=.)/s, '@@') }))
+/** Marks the positional arguments of a command, all of them if any is a name. */
+export const operands = (...names) => names.map(name => ({ operand: String(name) }))
 
 /** Returns the words for an option whose value is a name or other free text. */
 export const option = (name, value) => /^[-@]/.test(value) ? [`${name}=${value}`] : [name, String(value)]
