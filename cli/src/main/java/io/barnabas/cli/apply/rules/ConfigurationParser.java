@@ -5,6 +5,7 @@ import io.barnabas.cli.apply.rules.Configuration.Layout;
 import io.barnabas.cli.apply.rules.ConfigurationFile.Place;
 import io.barnabas.net.schema.rules.SchemaType;
 import io.barnabas.net.schema.rules.Subject;
+import io.barnabas.net.text.AmountText;
 import io.barnabas.net.text.Spelling;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class ConfigurationParser {
     static final String SETTINGS = "settings";
     static final String VERSIONS = "versions";
 
+    private static final String END = "\\.\\.\\.(\\s+(#.*)?)?";
     private static final List<String> TOPIC_KEYS =
             List.of(TopicPlanner.PARTITIONS, TopicPlanner.REPLICATION_FACTOR, SETTINGS);
     private static final List<String> SUBJECT_KEYS = Stream.concat(
@@ -64,15 +66,32 @@ public final class ConfigurationParser {
         boolean isComplete = all.reversed().stream()
                         .filter(line -> !line.isBlank() && !line.strip().startsWith("#"))
                         .findFirst()
-                        .filter(line -> line.matches("\\.\\.\\.(\\s+(#.*)?)?"))
+                        .filter(line -> line.matches(END))
                         .isPresent()
                 || (!documents.isEmpty() && documents.getLast().isInBraces());
         int lastLine = Math.max(1, all.size());
-        if (!isComplete && text.startsWith(ConfigurationWriter.HEADER)) {
-            mistakes.add(new Mistake(lastLine, "the file is truncated: an export ends with the line '...'"));
-        }
+        requireWholeExports(all, isComplete);
         boolean isFinished = isComplete || text.endsWith("\n") || text.endsWith("\r");
         return new ConfigurationFile(configuration, lines, mistakes, isComplete, lastLine, isFinished ? 0 : lastLine);
+    }
+
+    /** Checks that each export in a file, which may be several joined ones, has its last line. */
+    private void requireWholeExports(List<String> all, boolean isComplete) {
+        String truncated = "the file is truncated: an export ends with the line '...'";
+        boolean isInExport = false;
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).contains(ConfigurationWriter.HEADER)) {
+                if (isInExport) {
+                    mistakes.add(new Mistake(i + 1, truncated));
+                }
+                isInExport = true;
+            } else if (all.get(i).matches(END)) {
+                isInExport = false;
+            }
+        }
+        if (isInExport && !isComplete) {
+            mistakes.add(new Mistake(all.size(), truncated));
+        }
     }
 
     private void readSection(Section section, YamlValue value) {
@@ -187,11 +206,12 @@ public final class ConfigurationParser {
     }
 
     private static int number(String what, String text, int max) {
-        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) < 1 || Integer.parseInt(text) > max) {
+        long number = AmountText.whole(text).orElse(0);
+        if (number < 1 || number > max) {
             throw new IllegalArgumentException(what + " must be a whole number of 1 or more"
                     + (max == Integer.MAX_VALUE ? "" : ", at most " + max) + ", not '" + text + "'");
         }
-        return Integer.parseInt(text);
+        return (int) number;
     }
 
     private void readSubject(Resource subject, YamlValue value) {

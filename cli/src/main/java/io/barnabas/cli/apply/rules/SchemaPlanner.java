@@ -43,7 +43,7 @@ final class SchemaPlanner {
     /** The versions of the file that wait for their references. */
     private final Set<Version> waiting = new HashSet<>();
 
-    /** The versions of the registry that the file has. */
+    /** The versions of the registry that the file has, or that pruning must leave. */
     private final Set<Version> kept = new HashSet<>();
 
     private record Version(String subject, int number) {}
@@ -65,6 +65,7 @@ final class SchemaPlanner {
         List<Change> settings = Stream.of(Section.REGISTRY, Section.SCHEMAS)
                 .filter(wanted.sections()::contains)
                 .flatMap(section -> PlanDraft.configured(section, wanted, present).stream())
+                .filter(resource -> !isUnmanaged(resource.name()))
                 .flatMap(resource -> PlanDraft.settingChanges(Stage.SCHEMAS, resource, wanted, present).stream())
                 .toList();
         Predicate<Change> isMode = change -> change.property().equals(RegistryState.MODE);
@@ -247,7 +248,26 @@ final class SchemaPlanner {
     }
 
     /** Deletes the versions that the file lacks, each after those that refer to it. */
+    private boolean isUnmanaged(String subject) {
+        return Unmanaged.isKeptSubject(subject)
+                && !wanted.schemas().containsKey(subject)
+                && wanted.settingsOf(Resource.subject(subject)).isEmpty();
+    }
+
+    private void keepWithReferences(String subject, int number) {
+        SchemaVersion schema = present.versionsOf(subject).get(number);
+        if (schema != null && kept.add(new Version(subject, number))) {
+            schema.references()
+                    .forEach(reference -> keepWithReferences(reference.target(subject), reference.version()));
+        }
+    }
+
     private void deleteOthers() {
+        present.schemas().forEach((subject, versions) -> {
+            if (isUnmanaged(subject)) {
+                versions.keySet().forEach(number -> keepWithReferences(subject, number));
+            }
+        });
         List<Change> pending = new ArrayList<>();
         present.schemas()
                 .forEach((subject, versions) -> versions.forEach((number, schema) -> {

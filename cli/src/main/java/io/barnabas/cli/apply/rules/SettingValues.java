@@ -57,18 +57,13 @@ public final class SettingValues {
      */
     static String stored(Section section, String key, String text) {
         if (section != Section.QUOTAS && !section.isOfRegistry()) {
-            return isName(key) ? text : SettingText.stored(key, text);
+            return SettingText.stored(key, text);
         }
         try {
             return section == Section.QUOTAS ? quota(Limits.value(key, text)) : storedInRegistry(key, text);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(key + ": " + e.getMessage(), e);
         }
-    }
-
-    /** Names such as {@code 007} are not numbers. */
-    private static boolean isName(String key) {
-        return key.endsWith(".name");
     }
 
     /** Returns the text of a quota's value. */
@@ -115,7 +110,7 @@ public final class SettingValues {
 
     /** Returns a stored value for people: a time or a size has the largest unit in which it is a whole number. */
     static String shown(Section section, String key, String value) {
-        if (section.isOfRegistry() || isName(key)) {
+        if (section.isOfRegistry() || SettingText.isName(key)) {
             return value;
         }
         if (!POSITIVE.matcher(value).matches()) {
@@ -141,7 +136,7 @@ public final class SettingValues {
     static boolean areEqual(Section section, String key, String one, String other) {
         return one.equals(other)
                 || (!section.isOfRegistry()
-                        && !isName(key)
+                        && !SettingText.isName(key)
                         && Description.canonical(one).equals(Description.canonical(other)));
     }
 

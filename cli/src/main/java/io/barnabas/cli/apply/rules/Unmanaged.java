@@ -2,6 +2,7 @@ package io.barnabas.cli.apply.rules;
 
 import io.barnabas.net.config.DynamicKeys;
 import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.schema.rules.Subject;
 import io.barnabas.net.text.PropertiesText;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,12 @@ public final class Unmanaged {
     /** Whether a topic is the cluster's own. */
     public static boolean isInternalTopic(String name) {
         return name.startsWith("__") || name.equals("_schemas");
+    }
+
+    /** Whether a subject is named after a {@link #isKeptTopic kept topic}. */
+    static boolean isKeptSubject(String name) {
+        Subject subject = Subject.parse(name);
+        return !subject.topic().equals(subject.name()) && isKeptTopic(subject.topic());
     }
 
     /** Whether a topic is named as those that tools, Kafka Streams and dead letter queues create, so that no file need list it. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.FlowStyle;
@@ -27,7 +28,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
 /**
- * A value in a YAML file, with its line. Every scalar is text, so that {@code no} and {@code 007} stay names. A value of the wrong
+ * A value in a YAML file, with its line. Every scalar but null is text, so that {@code no} and {@code 007} stay names. A value of the wrong
  * form is noted as a mistake and read as empty, so that one pass finds all mistakes.
  */
 final class YamlValue {
@@ -39,6 +40,12 @@ final class YamlValue {
     private static final int MAX_VALUES = 5_000_000;
 
     private static final Set<Tag> TAGS = Set.of(Tag.STR, Tag.NULL, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.MAP, Tag.SEQ);
+
+    private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
+
+    /** The end of a document, unless a directive follows. The library needs {@code ---} after it, unlike YAML 1.2. */
+    private static final Pattern DOCUMENT_END =
+            Pattern.compile("(?<![^\\r\\n])\\.{3}(?=[ \\t]*+[#\\r\\n])(?=\\s)(?!(?:\\s|#.*+)*+%)");
 
     private final Node node;
     private final String name;
@@ -73,7 +80,8 @@ final class YamlValue {
         Reading reading = new Reading(mistakes);
         List<YamlValue> documents = new ArrayList<>();
         try {
-            for (Node root : new Compose(settings).composeAllFromString(text)) {
+            for (Node root : new Compose(settings)
+                    .composeAllFromString(DOCUMENT_END.matcher(text).replaceAll("---"))) {
                 documents.add(new YamlValue(root, "the file", lineOf(root), reading));
             }
             return documents.stream().filter(document -> !document.isEmpty()).toList();
@@ -116,11 +124,9 @@ final class YamlValue {
         return line;
     }
 
-    /** Whether nothing stands after the key. */
+    /** Whether the value is missing, or is a null without quotes. */
     boolean isEmpty() {
-        return node instanceof ScalarNode scalar
-                && scalar.isPlain()
-                && scalar.getValue().isEmpty();
+        return node instanceof ScalarNode scalar && scalar.isPlain() && NULLS.contains(scalar.getValue());
     }
 
     /** Whether this is a mapping in braces, as in JSON. */

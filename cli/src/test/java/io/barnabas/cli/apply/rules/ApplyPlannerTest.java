@@ -326,4 +326,23 @@ class ApplyPlannerTest {
 
         assertThat(Lockout.cause("User:me", Set.of(), changes, true)).isPresent();
     }
+
+    @Test
+    void pruningKeepsTheSubjectOfAKeptTopicWithItsSettingsAndReferences() {
+        FakeCluster streams = FakeCluster.with("""
+                schemas:
+                  money: {versions: {1: {type: AVRO, schema: '{"type":"fixed","name":"Money","size":8}'}}}
+                  old-value: {versions: {1: {type: AVRO, schema: '"long"'}}}
+                  app-changelog-value:
+                    compatibility: NONE
+                    versions:
+                      1: {type: AVRO, schema: '["null","Money"]', references: [{name: Money, subject: money, version: 1}]}
+                """);
+
+        assertThat(streams.apply("topics: {orders: {}}\nschemas: {}\n...\n", true)
+                        .changes())
+                .filteredOn(Change::isRemoval)
+                .extracting(Change::resource)
+                .containsExactly(Resource.subject("old-value"));
+    }
 }

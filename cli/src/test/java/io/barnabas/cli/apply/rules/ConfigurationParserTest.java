@@ -170,4 +170,37 @@ class ConfigurationParserTest {
 
         assertThatThrownBy(() -> Export.of(cluster)).hasMessageContaining("the file format cannot represent");
     }
+
+    @Test
+    void nullWithoutQuotesIsNoValue() {
+        assertThat(mistakes("topics:\n  a: null\n  b: ~\n  c: {settings: NULL, partitions: 3.0}\n"))
+                .isEmpty();
+        assertThat(mistakes("{\"schemas\": {\"s\": {\"alias\": null}}}")).containsExactly("1: 'alias' has no value");
+        assertThat(FakeCluster.parse("schemas: {s: {alias: 'null'}}")
+                        .configuration()
+                        .settingsOf(Resource.subject("s")))
+                .containsEntry("alias", "null");
+    }
+
+    @Test
+    void joinedExportsAreReadUnlessOneIsTruncated() {
+        String first = ConfigurationWriter.yaml(
+                FakeCluster.parse("topics: {a: {}, b: {}}").configuration());
+        String second = ConfigurationWriter.yaml(
+                FakeCluster.parse("quotas: {'user:anna': {produce: 1MB}}").configuration());
+
+        for (String between : List.of("", "---\n", "# next\n%YAML 1.2\n---\n")) {
+            ConfigurationFile file = FakeCluster.parse(first + between + second);
+            assertThat(file.mistakes()).isEmpty();
+            assertThat(file.configuration().sections()).containsOnly(Section.TOPICS, Section.QUOTAS);
+        }
+        assertThat(mistakes(first.substring(0, first.indexOf("  b:")) + second))
+                .singleElement()
+                .asString()
+                .contains("truncated");
+        assertThat(mistakes("topics: {}\n...\ngroups:\n"))
+                .singleElement()
+                .asString()
+                .startsWith("3: ");
+    }
 }

@@ -2,6 +2,7 @@ package io.barnabas.net.text;
 
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -9,7 +10,7 @@ import java.util.regex.Pattern;
  * Parses amounts: {@code 1_000_000}, {@code 1MB}, {@code 512 KiB}, {@code 5MB/s}, {@code 50%}. Each method accepts only the
  * units of its kind of amount. A KB has 1024 bytes, as in the defaults and limits of Kafka's settings.
  *
- * <p>All methods throw an {@link IllegalArgumentException} for text that is invalid or ambiguous.
+ * <p>The parsers throw an {@link IllegalArgumentException} for text that is invalid or ambiguous.
  */
 public final class AmountText {
 
@@ -39,6 +40,15 @@ public final class AmountText {
                     + " if the point separates thousands, or " + digits + "0 if it is a decimal point");
         }
         return decimal(digits);
+    }
+
+    /** Returns a {@link #number} that is exactly whole, such as {@code 6.048e+08} or {@code 3.0}; empty for all other text. */
+    public static OptionalLong whole(String text) {
+        try {
+            return OptionalLong.of(number(text).longValueExact());
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            return OptionalLong.empty();
+        }
     }
 
     static BigDecimal decimal(String digits) {
@@ -80,6 +90,9 @@ public final class AmountText {
     }
 
     private static BigDecimal bytes(String text, String size) {
+        if (NUMBER.matcher(size).matches()) {
+            return number(size);
+        }
         Matcher parts = BYTES.matcher(size);
         if (!parts.matches()) {
             throw new IllegalArgumentException(

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * Converts the value of a setting as people type it to the value that Kafka stores: {@code retention.ms=7d} is
@@ -25,7 +26,7 @@ public final class SettingText {
      * @throws IllegalArgumentException that names the setting, when a time or a size is invalid or ambiguous
      */
     public static String stored(String name, String value) {
-        if (PropertiesText.isSecret(name) && !name.endsWith(".ms")) {
+        if (isName(name) || (PropertiesText.isSecret(name) && !name.endsWith(".ms"))) {
             return value;
         }
         try {
@@ -35,9 +36,18 @@ public final class SettingText {
         }
     }
 
+    /** Whether a setting holds a name, which is not a number even if it is {@code 007} or {@code 1e3}. */
+    public static boolean isName(String setting) {
+        return setting.endsWith(".name") || setting.endsWith(".prefix");
+    }
+
     private static String converted(String name, String value) {
         if (value.matches("-?\\d++(_\\d++)*+")) {
             return value.replace("_", "");
+        }
+        OptionalLong number = AmountText.whole(value);
+        if (number.isPresent()) {
+            return Long.toString(number.getAsLong());
         }
         String last = name.substring(name.lastIndexOf('.') + 1);
         Duration unit = TIME_UNITS.get(last);

@@ -18,6 +18,12 @@ class SettingTextTest {
     @ParameterizedTest
     @CsvSource({
         "retention.ms, 1m, 60000",
+        "retention.ms, 6.048e+08, 604800000",
+        "retention.ms, 604800000.0, 604800000",
+        "retention.bytes, 1.073741824e+09, 1073741824",
+        "flush.messages, 1e+06, 1000000",
+        "errors.deadletterqueue.topic.name, 1e3, 1e3",
+        "errors.deadletterqueue.topic.name, 1_0, 1_0",
         "retention.ms, 7D, 604800000",
         "retention.ms, 1H30M, 5400000",
         "retention.ms, 1M30S, 90000",
