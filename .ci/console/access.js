@@ -54,7 +54,7 @@ async function users(tab) {
 
 async function acls(tab) {
   const { page, button, confirm, command, cancel } = tab
-  await submit(tab, 'Add an ACL', { User: USER, Operation: 'write', 'Resource name': 'orders-*' })
+  await submit(tab, 'Add an ACL', { User: `User:${USER}`, Operation: 'write', 'Resource name': 'orders-*' })
   await closed(tab)
   await fill(tab, 'Add an ACL', { User: USER, Permission: 'may not', Resource: 'group', 'Resource name': 'a "b"', 'From address': '10.0.0.0/8' })
   await tab.audit('acl')
@@ -80,7 +80,7 @@ async function acls(tab) {
 async function limits(tab) {
   const { page, button, see } = tab
   const payer = `user:${USER},client:*`
-  await submit(tab, 'Add a quota', { User: USER, 'Client id': '*', 'produce (bytes/s)': '1,5GB', 'request (% of a thread)': '12.5' })
+  await submit(tab, 'Add a quota', { User: `User:${USER}`, 'Client id': '*', 'produce (bytes/s)': '1,5GB', 'request (% of a thread)': '12.5' })
   await page.locator('form.inset [role=alert]').waitFor()
   await submit(tab, undefined, { 'produce (bytes/s)': '1MB' })
   await closed(tab)

@@ -42,7 +42,7 @@ class ArchitectureTest {
                         |                 | delay delay.intake
                         | http            | metrics health schema share topic kafka config client manual telemetry
                         |                 | security.access security.login text proto tls (root) schema.rules
-                        |                 | schema.format balance link.status link.message link.failover find
+                        |                 | schema.format balance link.status link.message link.failover find security.quota
             services    | metrics         | health balance kafka config client security.access tls link.status link.report
                         | balance         | kafka config client text (root)
                         | health          | backup kafka config client security.access text link.status link.report
@@ -81,9 +81,9 @@ class ArchitectureTest {
                         | manual          |
                         | telemetry       |
                         | link.report     |
-            security    | security.access | (root)
+            security    | security.access | text (root)
                         | security.login  | tls (root)
-                        | security.quota  | (root)
+                        | security.quota  | text (root)
             values      | text            | schema.format
                         | proto           |
             transport   | raft            | frame tls (root)

@@ -4,7 +4,9 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Schedules;
 import io.barnabas.net.security.access.AccessQuestion;
+import io.barnabas.net.text.HostText;
 import java.io.PrintWriter;
+import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -112,9 +115,18 @@ final class AccessExplainCommand implements Runnable {
             AclBindingFilter about = new AclBindingFilter(
                     new ResourcePatternFilter(pattern.resourceType(), name, PatternType.MATCH),
                     AccessControlEntryFilter.ANY);
-            return new AccessQuestion(
-                            user.principal(), Optional.ofNullable(host), operation, pattern.resourceType(), name)
+            return new AccessQuestion(user.principal(), address(), operation, pattern.resourceType(), name)
                     .judge(cluster.get(admin.describeAcls(about).values()));
+        }
+    }
+
+    private Optional<InetAddress> address() {
+        try {
+            return Optional.ofNullable(host)
+                    .filter(text -> !text.equals(Rules.ANYWHERE))
+                    .map(HostText::address);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "--from: " + e.getMessage(), e);
         }
     }
 

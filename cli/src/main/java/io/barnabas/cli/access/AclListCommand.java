@@ -1,7 +1,9 @@
 package io.barnabas.cli.access;
 
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.Controls;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.net.security.access.AclBindings;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,15 +46,22 @@ final class AclListCommand implements Runnable {
     @Override
     public void run() {
         try (Admin admin = cluster.admin()) {
-            List<Map<String, Object>> rows =
+            List<AclBinding> rules =
                     cluster
                             .get(admin.describeAcls(Rules.of(Optional.ofNullable(user)))
                                     .values())
                             .stream()
                             .sorted(Comparator.comparing(Rules::show))
-                            .map(AclListCommand::row)
                             .toList();
-            output.rows(spec.commandLine().getOut(), rows);
+            output.rows(
+                    spec.commandLine().getOut(),
+                    rules.stream().map(AclListCommand::row).toList());
+            for (AclBinding rule : rules) {
+                AclBindings.validationErrorAsNew(rule)
+                        .ifPresent(reason -> spec.commandLine()
+                                .getErr()
+                                .println(Controls.shown("warning: " + Rules.show(rule) + ": " + reason)));
+            }
         }
     }
 

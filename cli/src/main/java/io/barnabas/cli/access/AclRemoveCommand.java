@@ -38,8 +38,12 @@ final class AclRemoveCommand implements Runnable {
     }
 
     private void remove() {
-        AclBinding rule = options.rule();
         try (Admin admin = cluster.admin()) {
+            AclBinding rule = options.ruleOfOtherType()
+                    .filter(other -> !cluster.get(
+                                    admin.describeAcls(other.toFilter()).values())
+                            .isEmpty())
+                    .orElseGet(options::rule);
             if (!confirmation.proceed(() -> preview(admin, rule))) {
                 return;
             }

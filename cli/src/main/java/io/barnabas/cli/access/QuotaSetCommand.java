@@ -47,6 +47,9 @@ final class QuotaSetCommand implements Runnable {
 
     @Override
     public void run() {
+        payer.validationErrorAsNew().ifPresent(reason -> {
+            throw new ParameterException(spec.commandLine(), reason);
+        });
         if (limits.keySet().stream().map(Limits::shown).distinct().count() < limits.size()) {
             throw new ParameterException(
                     spec.commandLine(),

@@ -1,19 +1,24 @@
 package io.barnabas.cli.access;
 
+import io.barnabas.net.text.PrincipalText;
+import java.util.Optional;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options that describe an access rule, the same to add it and to remove it. */
 final class RuleOptions {
 
-    @Parameters(
-            index = "0",
-            paramLabel = "USER",
-            converter = UserName.Converter.class,
-            description = "The user's name, or '*' (in quotes) for all users.")
-    private UserName user;
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "USER", description = "The user's name, or '*' (in quotes) for all users.")
+    private String user;
 
     @Parameters(
             index = "1",
@@ -43,6 +48,17 @@ final class RuleOptions {
     private String host;
 
     AclBinding rule() {
-        return Rules.rule(user, operation, target, host, !deny);
+        try {
+            return Rules.rule(UserName.parse(user).principal(), operation, target, host, !deny);
+        } catch (TypeConversionException e) {
+            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+        }
+    }
+
+    /** Returns the rule with USER as a principal of another type, such as {@code Group:ops}, which other tools can store. */
+    Optional<AclBinding> ruleOfOtherType() {
+        return user.contains(":") && !user.startsWith(PrincipalText.USER)
+                ? Optional.of(Rules.rule(user, operation, target, host, !deny))
+                : Optional.empty();
     }
 }

@@ -29,11 +29,11 @@ public final class Rules {
                 .anyMatch(user.principal()::equals);
     }
 
-    static AclBinding rule(UserName user, AclOperation operation, Target target, String host, boolean allows) {
+    static AclBinding rule(String principal, AclOperation operation, Target target, String host, boolean allows) {
         return new AclBinding(
                 target.pattern(),
                 new AccessControlEntry(
-                        user.principal(), host, operation, allows ? AclPermissionType.ALLOW : AclPermissionType.DENY));
+                        principal, host, operation, allows ? AclPermissionType.ALLOW : AclPermissionType.DENY));
     }
 
     /** Returns a filter for all rules of a user, or for the rules of all users when it is empty. */

@@ -129,7 +129,12 @@ final class UserAddCommand implements Runnable {
 
     private AclBinding rule(AclOperation operation, ResourceType type, String target) {
         boolean isBeginning = target.endsWith("-") || target.endsWith(".");
-        return Rules.rule(name, operation, Target.of(type, isBeginning ? target + "*" : target), Rules.ANYWHERE, true);
+        return Rules.rule(
+                name.principal(),
+                operation,
+                Target.of(type, isBeginning ? target + "*" : target),
+                Rules.ANYWHERE,
+                true);
     }
 
     private void save(Path file, String password) {

@@ -1,6 +1,9 @@
 package io.barnabas.cli.access;
 
+import static io.barnabas.net.text.PrincipalText.USER;
+
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.net.text.PrincipalText;
 import java.util.Set;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -10,26 +13,15 @@ import picocli.CommandLine.TypeConversionException;
  *
  * @param login the name with which the user logs in; {@code *} stands for all users
  */
-record UserName(String login) {
-
-    private static final String USER = "User:";
+public record UserName(String login) {
 
     /** @throws TypeConversionException when the text names no user */
     static UserName parse(String text) {
-        if (startsWith(text, "Group:")) {
-            throw new TypeConversionException(
-                    "'" + text + "' refers to a group of users, but ACLs apply only to users; if it is a user name,"
-                            + " write " + USER + text);
+        try {
+            return new UserName(PrincipalText.login(text));
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
         }
-        String login = startsWith(text, USER) ? text.substring(USER.length()) : text;
-        if (login.isEmpty()) {
-            throw new TypeConversionException("the user's name is empty");
-        }
-        return new UserName(login);
-    }
-
-    private static boolean startsWith(String text, String type) {
-        return text.regionMatches(true, 0, type, 0, type.length());
     }
 
     /**
@@ -39,7 +31,7 @@ record UserName(String login) {
      * @throws CommandFailedException when there is no such user
      */
     static UserName among(Set<String> logins, String text) {
-        String login = logins.contains(text) || !startsWith(text, USER) ? text : text.substring(USER.length());
+        String login = logins.contains(text) ? text : PrincipalText.withoutType(text);
         if (!logins.contains(login)) {
             throw new CommandFailedException("there is no user '" + login + "'; 'barnabas user list' lists the users");
         }
@@ -47,7 +39,7 @@ record UserName(String login) {
     }
 
     /** Returns a principal in the shortest form that {@link #parse} reads as the same user. */
-    static String shown(String principal) {
+    public static String shown(String principal) {
         return principal.startsWith(USER) ? new UserName(principal.substring(USER.length())).toString() : principal;
     }
 
@@ -58,7 +50,7 @@ record UserName(String login) {
 
     @Override
     public String toString() {
-        return login.isEmpty() || startsWith(login, USER) || startsWith(login, "Group:") ? principal() : login;
+        return PrincipalText.of(login);
     }
 
     /** Parses a user from a command line. */

@@ -3,10 +3,10 @@ package io.barnabas.cli.apply;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.cli.access.Limits;
+import io.barnabas.cli.access.Payer;
 import io.barnabas.cli.apply.rules.Action;
 import io.barnabas.cli.apply.rules.Change;
 import io.barnabas.cli.apply.rules.Configuration.Layout;
-import io.barnabas.cli.apply.rules.QuotaNames;
 import io.barnabas.cli.apply.rules.Resource;
 import io.barnabas.cli.apply.rules.Stage;
 import io.barnabas.cli.shared.ClusterClient;
@@ -182,13 +182,14 @@ record ChangeRequests(ClusterClient cluster, Admin admin, boolean validateOnly) 
     private Function<Resource, KafkaFuture<?>> alterQuotas(Map<Resource, List<Change>> page) {
         List<ClientQuotaAlteration> alterations = new ArrayList<>();
         page.forEach((resource, changes) -> alterations.add(new ClientQuotaAlteration(
-                QuotaNames.parse(resource.name()),
+                Payer.parse(resource.name()).entity(),
                 actions(changes, Action.Setting.class)
                         .map(limit -> Limits.change(
                                 limit.key(), limit.value().map(Double::valueOf).orElse(null)))
                         .toList())));
         var answers = admin.alterClientQuotas(alterations, new AlterClientQuotasOptions().validateOnly(validateOnly))
                 .values();
-        return resource -> requireNonNull(answers.get(QuotaNames.parse(resource.name())));
+        return resource ->
+                requireNonNull(answers.get(Payer.parse(resource.name()).entity()));
     }
 }

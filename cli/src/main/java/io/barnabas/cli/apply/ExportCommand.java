@@ -77,7 +77,7 @@ public final class ExportCommand implements Runnable {
                         .getErr()
                         .println("Note: the export has no section " + section + ", because " + reason + "."));
         Export export = export(state);
-        export.warnings().forEach(warning -> warn("an empty cluster will reject " + warning));
+        export.warnings().forEach(this::warn);
         write(export);
     }
 

@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.cli.access.Limits;
+import io.barnabas.cli.access.Payer;
 import io.barnabas.cli.apply.rules.ClusterState;
 import io.barnabas.cli.apply.rules.Configuration;
 import io.barnabas.cli.apply.rules.Configuration.Layout;
-import io.barnabas.cli.apply.rules.QuotaNames;
 import io.barnabas.cli.apply.rules.RegistryState;
 import io.barnabas.cli.apply.rules.Resource;
 import io.barnabas.cli.apply.rules.Section;
@@ -277,8 +277,8 @@ final class StateReader {
     private void readQuotas() {
         cluster.get(admin.describeClientQuotas(ClientQuotaFilter.all()).entities())
                 .forEach((entity, limits) -> {
-                    Resource resource = new Resource(Section.QUOTAS, QuotaNames.of(entity));
-                    if (!QuotaNames.isExpressible(entity)) {
+                    Resource resource = new Resource(Section.QUOTAS, new Payer(entity).toString());
+                    if (!new Payer(entity).isExpressible()) {
                         state.unreadable().put(resource, "the name " + entity + " cannot be represented in the file");
                     }
                     limits.forEach((key, value) -> into.set(resource, Limits.shown(key), SettingValues.quota(value)));

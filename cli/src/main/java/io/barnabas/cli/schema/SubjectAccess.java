@@ -1,8 +1,11 @@
 package io.barnabas.cli.schema;
 
+import io.barnabas.cli.access.UserName;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.security.access.AccessQuestion;
+import io.barnabas.net.text.HostText;
+import java.net.InetAddress;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,8 +70,7 @@ record SubjectAccess(String summary, List<Map<String, Object>> users) {
             String principal = rule.entry().principal();
             String host = rule.entry().host();
             // The first address of a network stands for it.
-            Optional<String> address =
-                    Optional.of(host.replaceFirst("/\\d+$", "")).filter(one -> !one.equals(ANYWHERE));
+            Optional<InetAddress> address = HostText.addressIn(host);
             rows.computeIfAbsent(
                     principal + " " + host,
                     key -> row(
@@ -90,7 +92,7 @@ record SubjectAccess(String summary, List<Map<String, Object>> users) {
 
     private static Map<String, Object> row(String principal, String host, Predicate<AclOperation> may) {
         Map<String, Object> row = new LinkedHashMap<>();
-        row.put("user", principal.replaceFirst("^User:", ""));
+        row.put("user", UserName.shown(principal));
         row.put("from", host);
         boolean reads = may.test(AclOperation.DESCRIBE);
         row.put("read", reads);

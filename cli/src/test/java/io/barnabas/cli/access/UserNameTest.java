@@ -49,6 +49,7 @@ class UserNameTest {
         assertThat(Payer.parse("User:anna"))
                 .isEqualTo(Payer.parse("user:User:anna"))
                 .hasToString("user:anna");
+        assertThat(Payer.parse("user:CN=a,OU=b,client:app").entity().entries()).containsEntry("user", "CN=a,OU=b");
         assertThatThrownBy(() -> Payer.parse("user:anna,user:ben")).hasMessageContaining("twice");
     }
 }

@@ -12,13 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
-import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
-import picocli.CommandLine.TypeConversionException;
 
 /** Reads and writes the ACLs of a principal: a list in which each entry allows or denies operations on one resource. */
 final class AclEntries {
@@ -61,11 +59,6 @@ final class AclEntries {
 
     private static boolean hasLiteralStar(ResourcePattern pattern) {
         return pattern.patternType() == PatternType.LITERAL && pattern.name().matches("(?s).+\\*");
-    }
-
-    /** Returns the principal that a key names; one without a type is a user. */
-    static String principal(String key) {
-        return key.contains(":") ? key.replaceFirst("^(?i)user:", "User:") : "User:" + key;
     }
 
     /** Returns the entries of each principal. */
@@ -116,10 +109,10 @@ final class AclEntries {
             AclPermissionType type = key.equals(ALLOW) ? AclPermissionType.ALLOW : AclPermissionType.DENY;
             for (YamlValue operation : operations.oneOrMore()) {
                 operation
-                        .parse(text -> converted(() -> new Rules.OperationConverter().convert(text)))
+                        .parse(new Rules.OperationConverter()::convert)
                         .flatMap(known -> pattern.map(resource ->
                                 new AclBinding(resource, new AccessControlEntry(principal, host, known, type))))
-                        .ifPresent(acl -> AclBindings.validationError(acl)
+                        .ifPresent(acl -> AclBindings.validationErrorAsNew(acl)
                                 .ifPresentOrElse(entry::refuse, () -> into.accept(acl, operation.line())));
             }
         });
@@ -131,17 +124,9 @@ final class AclEntries {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a resource; write cluster, or a type and a name, as in topic:" + text);
         }
-        ResourcePattern pattern = converted(() -> Target.parse(text)).pattern();
+        ResourcePattern pattern = Target.parse(text).pattern();
         return isLiteral && pattern.patternType() == PatternType.PREFIXED
                 ? new ResourcePattern(pattern.resourceType(), pattern.name() + "*", PatternType.LITERAL)
                 : pattern;
-    }
-
-    private static <T> T converted(Supplier<T> conversion) {
-        try {
-            return conversion.get();
-        } catch (TypeConversionException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
     }
 }

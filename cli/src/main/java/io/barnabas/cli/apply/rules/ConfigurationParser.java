@@ -1,11 +1,13 @@
 package io.barnabas.cli.apply.rules;
 
 import io.barnabas.cli.access.Limits;
+import io.barnabas.cli.access.Payer;
 import io.barnabas.cli.apply.rules.Configuration.Layout;
 import io.barnabas.cli.apply.rules.ConfigurationFile.Place;
 import io.barnabas.net.schema.rules.SchemaType;
 import io.barnabas.net.schema.rules.Subject;
 import io.barnabas.net.text.AmountText;
+import io.barnabas.net.text.PrincipalText;
 import io.barnabas.net.text.Spelling;
 import java.util.HashMap;
 import java.util.List;
@@ -117,8 +119,14 @@ public final class ConfigurationParser {
     /** Returns the name of a resource in the one spelling in which the cluster's resources are described. */
     private static String name(Section section, String key) {
         String name = switch (section) {
-            case QUOTAS -> QuotaNames.of(QuotaNames.parse(key));
-            case ACLS -> AclEntries.principal(key);
+            case QUOTAS -> {
+                Payer payer = Payer.parse(key);
+                payer.validationErrorAsNew().ifPresent(reason -> {
+                    throw new IllegalArgumentException(reason);
+                });
+                yield payer.toString();
+            }
+            case ACLS -> PrincipalText.USER + PrincipalText.login(key);
             case SCHEMAS -> Subject.parse(key).toString();
             default -> key;
         };

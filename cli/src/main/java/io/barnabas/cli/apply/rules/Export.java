@@ -1,7 +1,11 @@
 package io.barnabas.cli.apply.rules;
 
+import io.barnabas.cli.access.Payer;
+import io.barnabas.cli.access.Rules;
 import io.barnabas.cli.apply.rules.ConfigurationFile.Place;
+import io.barnabas.net.security.access.AclBindings;
 import io.barnabas.net.text.Words;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +20,7 @@ import org.apache.kafka.common.acl.AclBinding;
  * The file that describes a cluster.
  *
  * @param configuration with the versions of each subject numbered from 1, as an empty registry will number them
- * @param warnings the reasons why an empty registry would refuse the file
+ * @param warnings the rules that are left out, and the reasons why an empty registry would refuse the file
  */
 public record Export(Configuration configuration, String yaml, List<String> warnings) {
 
@@ -31,10 +35,29 @@ public record Export(Configuration configuration, String yaml, List<String> warn
                 cluster,
                 (subject, number) ->
                         forced.contains(new Place(Resource.subject(subject), SchemaPlanner.property(number))));
+        List<String> warnings = removeRulesThatNeverMatch(exported);
+        trial.mistakes().forEach(mistake -> warnings.add("an empty cluster will reject " + mistake.message()));
         String yaml = ConfigurationWriter.yaml(exported);
         requireFaithful(exported, yaml);
-        return new Export(
-                exported, yaml, trial.mistakes().stream().map(Mistake::message).toList());
+        return new Export(exported, yaml, warnings);
+    }
+
+    /** Removes the ACLs and quotas that {@code apply} would reject, and returns a warning for each. */
+    private static List<String> removeRulesThatNeverMatch(Configuration exported) {
+        List<String> warnings = new ArrayList<>();
+        for (AclBinding acl : List.copyOf(exported.acls())) {
+            AclBindings.validationErrorAsNew(acl).ifPresent(reason -> {
+                exported.acls().remove(acl);
+                warnings.add("the export omits '" + Rules.show(acl) + "', because " + reason);
+            });
+        }
+        for (Resource quota : List.copyOf(exported.configured(Section.QUOTAS))) {
+            Payer.parse(quota.name()).validationErrorAsNew().ifPresent(reason -> {
+                exported.settings().remove(quota);
+                warnings.add("the export omits '" + quota.name() + "', because " + reason);
+            });
+        }
+        return warnings;
     }
 
     /** Copies the sections that were asked for. */

@@ -26,6 +26,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.FailsafeSchema;
+import picocli.CommandLine.TypeConversionException;
 
 /**
  * A value in a YAML file, with its line. Every scalar but null is text, so that {@code no} and {@code 007} stay names. A value of the wrong
@@ -241,7 +242,7 @@ final class YamlValue {
     <T> Optional<T> convert(String text, Function<String, T> parser) {
         try {
             return Optional.of(parser.apply(text));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | TypeConversionException e) {
             refuse(Causes.message(e));
             return Optional.empty();
         }

@@ -203,4 +203,43 @@ class ConfigurationParserTest {
                 .asString()
                 .startsWith("3: ");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            acls: {a: [{resource: cluster, deny: all, from: localhost}]}   | not an IP address
+            acls: {a: [{resource: cluster, deny: all, from: 10.0.0.0/33}]} | not a network
+            acls: {a: [{resource: 'group:g', deny: write}]}                | has no operation WRITE
+            acls: {'Group:ops': [{resource: cluster, deny: all}]}          | refers to a group
+            quotas: {'address:10.0.0.0/8': {connections: 1}}               | not an IP address
+            """)
+    void aRuleThatCanNeverMatchIsAMistake(String yaml, String reason) {
+        assertThat(mistakes(yaml)).singleElement().asString().contains(reason);
+    }
+
+    @Test
+    void usersAreNamedAsInCommands() {
+        assertThat(FakeCluster.with("""
+                acls: {'spiffe://app': [{resource: cluster, allow: all}]}
+                quotas: {'user:User:anna': {produce: 1MB}}
+                """).export()).contains("User:spiffe://app", "user:anna");
+    }
+
+    @Test
+    void storedRulesThatNeverMatchAreOmittedFromAnExportAndPruned() {
+        ClusterState cluster = FakeCluster.with("topics: {a: {}}\n").state();
+        cluster.configuration().set(new Resource(Section.QUOTAS, "address:localhost"), "connections", "1");
+        cluster.configuration()
+                .acls()
+                .add(new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, "a", PatternType.LITERAL),
+                        new AccessControlEntry("Group:ops", "*", AclOperation.READ, AclPermissionType.DENY)));
+
+        Export export = Export.of(cluster.configuration());
+
+        assertThat(export.warnings()).hasSize(2).allMatch(warning -> warning.contains("can never match"));
+        assertThat(ApplyPlanner.plan(FakeCluster.parse(export.yaml()), cluster, true)
+                        .changes())
+                .hasSize(2)
+                .allMatch(Change::isRemoval);
+    }
 }

@@ -117,7 +117,7 @@ class RandomFilesTest {
                                     pick(NAMES),
                                     pick(List.of(PatternType.LITERAL, PatternType.PREFIXED))),
                             new AccessControlEntry(
-                                    pick(List.of("User:", "Group:")) + name,
+                                    pick(List.of("User:", "User:Group:")) + name,
                                     pick(List.of("*", "::1", "10.0.0.0/8")),
                                     pick(List.of(AclOperation.READ, AclOperation.ALTER_CONFIGS)),
                                     pick(List.of(AclPermissionType.ALLOW, AclPermissionType.DENY)))));

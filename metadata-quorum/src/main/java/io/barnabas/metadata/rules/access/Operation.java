@@ -19,7 +19,7 @@ public enum Operation {
     TWO_PHASE_COMMIT;
 
     /** Whether a rule that allows this operation allows {@code asked} too. Rules that deny imply nothing. */
-    boolean allows(Operation asked) {
+    public boolean allows(Operation asked) {
         return this == ALL
                 || this == asked
                 || switch (asked) {

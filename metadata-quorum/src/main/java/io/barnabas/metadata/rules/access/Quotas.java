@@ -5,6 +5,7 @@ import static io.barnabas.metadata.rules.access.QuotaEntity.IP;
 import static io.barnabas.metadata.rules.access.QuotaEntity.USER;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.pcollections.PMap;
@@ -54,12 +55,17 @@ public record Quotas(PMap<QuotaEntity, Map<String, Double>> limits) {
                 .or(() -> limit(key, new QuotaEntity(Map.of(CLIENT_ID, anyone)), clientAlone));
     }
 
-    /** Returns the limit for an address. */
-    public Optional<Limit> of(String key, String address) {
-        QuotaEntity own = new QuotaEntity(Map.of(IP, Optional.of(address)));
-        return limits.isEmpty()
-                ? Optional.empty()
-                : limit(key, own, own).or(() -> limit(key, new QuotaEntity(Map.of(IP, Optional.empty())), own));
+    /** Returns the limit for an address, which quotas may name by any of its spellings. */
+    public Optional<Limit> of(String key, List<String> spellings) {
+        QuotaEntity own = address(spellings.getFirst());
+        return spellings.stream()
+                .flatMap(spelling -> limit(key, address(spelling), own).stream())
+                .findFirst()
+                .or(() -> limit(key, new QuotaEntity(Map.of(IP, Optional.empty())), own));
+    }
+
+    private static QuotaEntity address(String text) {
+        return new QuotaEntity(Map.of(IP, Optional.of(text)));
     }
 
     private Optional<Limit> limit(String key, QuotaEntity entity, QuotaEntity payer) {

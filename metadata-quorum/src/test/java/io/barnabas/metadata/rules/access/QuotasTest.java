@@ -53,11 +53,11 @@ class QuotasTest {
                         new QuotaEntity(Map.of(IP, Optional.of("10.0.0.1"))),
                         "connection_creation_rate",
                         Optional.of(50.0));
-        assertThat(quotas.of("connection_creation_rate", "10.0.0.1")
+        assertThat(quotas.of("connection_creation_rate", List.of("10.0.0.1"))
                         .orElseThrow()
                         .value())
                 .isEqualTo(50);
-        assertThat(quotas.of("connection_creation_rate", "10.0.0.2").orElseThrow())
+        assertThat(quotas.of("connection_creation_rate", List.of("10.0.0.2")).orElseThrow())
                 .isEqualTo(new Quotas.Limit(new QuotaEntity(Map.of(IP, Optional.of("10.0.0.2"))), 5));
     }
 }

@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -39,7 +40,9 @@ final class AclCheckPage implements Page {
             throw new RefusedException(403, visit.principal() + " may not alter the cluster");
         }
         JsonNode change = visit.json();
-        Access after = control.after(rules(change.path("add")), rules(change.path("remove")))
+        Access after = control.after(
+                        rules(change.path("add"), AclBindings::validationErrorAsNew),
+                        rules(change.path("remove"), AclBindings::validationError))
                 .of(visit.principal(), visit.remote())
                 .quietly();
         return Reply.json(JsonNodeFactory.instance
@@ -50,7 +53,8 @@ final class AclCheckPage implements Page {
     }
 
     /** Reads ACLs that have the fields and numbers of a DescribeAcls response. */
-    private static List<AccessRule> rules(JsonNode acls) throws RefusedException {
+    private static List<AccessRule> rules(JsonNode acls, Function<AclBinding, Optional<String>> validation)
+            throws RefusedException {
         List<AccessRule> rules = new ArrayList<>();
         for (JsonNode acl : acls) {
             AclBinding binding = new AclBinding(
@@ -63,7 +67,7 @@ final class AclCheckPage implements Page {
                             acl.path("host").asText(),
                             AclOperation.fromCode(code(acl, "operation")),
                             AclPermissionType.fromCode(code(acl, "permissionType"))));
-            Optional<String> error = AclBindings.validationError(binding);
+            Optional<String> error = validation.apply(binding);
             if (error.isPresent()) {
                 throw new RefusedException(400, error.get());
             }

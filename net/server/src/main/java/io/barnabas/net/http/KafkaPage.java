@@ -6,14 +6,20 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.MessageJson;
 import io.barnabas.net.schema.format.value.Surrogates;
+import io.barnabas.net.security.access.AclBindings;
+import io.barnabas.net.security.quota.ClientQuotas;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.CreateAclsRequest;
 
 /**
  * Serves the Kafka protocol as JSON: the requests of Kafka's clients, with the same messages and the same rights. The path
@@ -89,6 +95,28 @@ final class KafkaPage implements Page {
         Surrogates.validationError(object.toString()).ifPresent(reason -> {
             throw new IllegalArgumentException(reason);
         });
-        return MessageJson.read(type, MessageJson.complete(type, object, version), version);
+        ApiMessage request = MessageJson.read(type, MessageJson.complete(type, object, version), version);
+        ruleErrors(request).findFirst().ifPresent(reason -> {
+            throw new IllegalArgumentException(reason);
+        });
+        return request;
+    }
+
+    /** Returns why ACLs or quotas that the request's handler would add can never match. */
+    private static Stream<String> ruleErrors(ApiMessage request) {
+        return switch (request) {
+            case CreateAclsRequestData acls ->
+                acls.creations().stream()
+                        .map(CreateAclsRequest::aclBinding)
+                        .filter(acl -> AclBindings.validationError(acl).isEmpty())
+                        .flatMap(acl -> AclBindings.validationErrorAsNew(acl).stream());
+            case AlterClientQuotasRequestData quotas ->
+                quotas.entries().stream()
+                        .filter(entry -> entry.ops().stream().anyMatch(change -> !change.remove()))
+                        .flatMap(entry -> entry.entity().stream())
+                        .flatMap(part ->
+                                ClientQuotas.validationErrorAsNew(part.entityType(), part.entityName()).stream());
+            default -> Stream.empty();
+        };
     }
 }

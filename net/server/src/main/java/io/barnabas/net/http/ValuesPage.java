@@ -3,6 +3,7 @@ package io.barnabas.net.http;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.barnabas.net.Causes;
 import io.barnabas.net.text.AmountText;
+import io.barnabas.net.text.PrincipalText;
 import io.barnabas.net.text.SettingText;
 import io.barnabas.net.text.TimeText;
 import java.time.DateTimeException;
@@ -10,7 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Converts a typed setting, quota or time with the readers that the commands use, so that the console needs none of its own. */
+/** Converts a typed setting, quota, user or time with the readers that the commands use, so that the console needs none of its own. */
 final class ValuesPage implements Page {
 
     static final String PATH = "/api/v1/values";
@@ -20,15 +21,19 @@ final class ValuesPage implements Page {
         Optional<String> setting = visit.query("setting");
         Optional<String> time = visit.query("time");
         Optional<String> quota = visit.query("quota");
-        if (Stream.of(setting, time, quota).filter(Optional::isPresent).count() != 1) {
+        Optional<String> user = visit.query("user");
+        if (Stream.of(setting, time, quota, user).filter(Optional::isPresent).count() != 1) {
             throw new RefusedException(
-                    400, "specify what to convert: ?setting=NAME&text=VALUE, ?quota=NAME&text=VALUE or ?time=TEXT");
+                    400,
+                    "specify what to convert: ?setting=NAME&text=VALUE, ?quota=NAME&text=VALUE, ?user=NAME or ?time=TEXT");
         }
         String text = visit.query("text").orElse("");
         String value;
         try {
             if (time.isPresent()) {
                 value = Long.toString(time(time.get()));
+            } else if (user.isPresent()) {
+                value = PrincipalText.login(user.get());
             } else if (quota.isPresent()) {
                 value = AmountText.quota(quota.get(), text).toPlainString();
             } else {

@@ -139,4 +139,16 @@ class TypedValuesTest {
         assertRefused(
                 kafka, KafkaPage.PATH + "DELETE_GROUPS?version=2", "{\"groupsNames\":[\"\\ud83d\"]}", "surrogate");
     }
+
+    @Test
+    void usersAndRulesAreCheckedAsInCommands() throws Exception {
+        assertThat(ask(new ValuesPage(), "/?user=User:anna", "")).isEqualTo("{\"value\":\"anna\"}");
+        assertRefused(new ValuesPage(), "/?user=Group:ops", "", "refers to a group");
+        assertRefused(new KafkaPage(broker), KafkaPage.PATH + "CREATE_ACLS?version=3", """
+                {"creations": [{"resourceType": 2, "resourceName": "a", "resourcePatternType": 3,
+                  "principal": "User:anna", "host": "localhost", "operation": 3, "permissionType": 2}]}""", "can never match");
+        assertRefused(new KafkaPage(broker), KafkaPage.PATH + "ALTER_CLIENT_QUOTAS?version=1", """
+                {"entries": [{"entity": [{"entityType": "ip", "entityName": "localhost"}],
+                  "ops": [{"key": "connection_creation_rate", "value": 1, "remove": false}]}]}""", "can never match");
+    }
 }

@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.metadata.rules.access.Verdict;
 import io.barnabas.net.RefusalLog;
+import io.barnabas.net.text.HostText;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.server.authorizer.internals.CidrUtils;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -77,14 +77,9 @@ public final class AccessControl {
         return new AccessControl(settings, () -> rules.get().with(added, removed), originals, governing);
     }
 
-    private static AccessRules.Caller caller(String principal, InetAddress address) {
-        String text = address.getHostAddress();
-        return new AccessRules.Caller(principal, host -> covers(host, text));
-    }
-
-    /** Whether the host or network of a rule equals or contains an address. */
-    static boolean covers(String host, String address) {
-        return host.equals(address) || CidrUtils.isInRange(address, host);
+    static AccessRules.Caller caller(String principal, InetAddress address) {
+        List<String> spellings = HostText.spellings(address);
+        return new AccessRules.Caller(principal, host -> HostText.covers(host, spellings));
     }
 
     private final class Ruled implements Access {

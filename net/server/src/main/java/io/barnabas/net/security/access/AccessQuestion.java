@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.access.AccessRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.Verdict;
+import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import org.apache.kafka.common.resource.ResourceType;
  * @param host the client's address; when empty, only rules for all hosts apply
  */
 public record AccessQuestion(
-        String principal, Optional<String> host, AclOperation operation, ResourceType type, String name) {
+        String principal, Optional<InetAddress> host, AclOperation operation, ResourceType type, String name) {
 
     /**
      * The decision.
@@ -33,10 +34,8 @@ public record AccessQuestion(
     public Answer judge(Collection<AclBinding> bindings) {
         AccessRules rules =
                 AccessRules.NONE.with(bindings.stream().map(AclBindings::toRule).toList(), List.of());
-        AccessRules.Caller caller = new AccessRules.Caller(
-                principal,
-                named -> host.filter(address -> AccessControl.covers(named, address))
-                        .isPresent());
+        AccessRules.Caller caller = host.map(address -> AccessControl.caller(principal, address))
+                .orElseGet(() -> new AccessRules.Caller(principal, _ -> false));
         Verdict verdict =
                 rules.judge(caller, Operation.valueOf(operation.name()), ResourceKind.valueOf(type.name()), name);
         return switch (verdict) {

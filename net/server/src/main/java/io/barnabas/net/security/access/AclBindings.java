@@ -4,6 +4,8 @@ import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
+import io.barnabas.net.text.HostText;
+import io.barnabas.net.text.PrincipalText;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -66,5 +68,33 @@ public final class AclBindings {
         return entry.principal().indexOf(':') > 0 && !entry.principal().endsWith(":")
                 ? Optional.empty()
                 : Optional.of("'" + entry.principal() + "' is not a valid principal; expected User:name");
+    }
+
+    /**
+     * Returns why an ACL is invalid or can never match a request; empty when it can. The commands and the HTTP API do not add
+     * such an ACL. The Kafka protocol accepts a valid one, as Kafka does, so that Kafka's tools, links and restores keep working.
+     */
+    public static Optional<String> validationErrorAsNew(AclBinding binding) {
+        return validationError(binding)
+                .or(() -> mismatch(toRule(binding)).map(reason -> "the ACL can never match: " + reason));
+    }
+
+    private static Optional<String> mismatch(AccessRule rule) {
+        if (!rule.principal().startsWith(PrincipalText.USER)) {
+            return Optional.of("no client has the principal '" + rule.principal() + "'; expected User:name");
+        }
+        ResourceKind kind = rule.pattern().kind();
+        Operation operation = rule.operation();
+        // The schema registry checks the operations of topics on the cluster, too.
+        boolean applies = operation == Operation.ALL
+                || (kind == ResourceKind.CLUSTER
+                        && ResourceKind.TOPIC.operations().contains(operation))
+                || kind.operations().stream()
+                        .anyMatch(asked -> rule.allows() ? operation.allows(asked) : operation == asked);
+        if (!applies) {
+            return Optional.of(
+                    "a " + kind + " has no operation " + operation + "; expected one of " + kind.operations());
+        }
+        return rule.host().equals(AccessRule.ANY) ? Optional.empty() : HostText.addressOrNetworkError(rule.host());
     }
 }

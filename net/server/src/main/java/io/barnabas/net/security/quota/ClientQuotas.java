@@ -2,6 +2,7 @@ package io.barnabas.net.security.quota;
 
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.access.Quotas;
+import io.barnabas.net.text.HostText;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +62,9 @@ public final class ClientQuotas {
     /** Counts a new connection; returns for how many milliseconds its client should have waited. */
     public long connect(InetAddress address) {
         return use(
-                QuotaKey.CONNECTIONS, quotas.get().of(QuotaKey.CONNECTIONS.kafkaName(), address.getHostAddress()), 1);
+                QuotaKey.CONNECTIONS,
+                quotas.get().of(QuotaKey.CONNECTIONS.kafkaName(), HostText.spellings(address)),
+                1);
     }
 
     private long use(QuotaKey key, Optional<Quotas.Limit> limit, double amount) {
@@ -80,5 +83,12 @@ public final class ClientQuotas {
         long windowSeconds = key == QuotaKey.MUTATIONS ? mutationWindowSeconds : 1;
         return accounts.computeIfAbsent(
                 new Account(key, limit.payer()), account -> new Allowance(windowSeconds, nowNs));
+    }
+
+    /** Returns why a quota for this part of an entity can never match a client; empty when it can. */
+    public static Optional<String> validationErrorAsNew(String entityType, @Nullable String name) {
+        return entityType.equals(QuotaEntity.IP) && name != null
+                ? HostText.addressError(name).map(reason -> "the quota can never match: " + reason)
+                : Optional.empty();
     }
 }

@@ -1,6 +1,6 @@
 // The access rules (ACLs): their list, and adding, changing and deleting them.
 import { html, useState } from './vendor/preact-htm.js'
-import { kafka, post, requireDone } from './api.js'
+import { kafka, post, requireDone, typedValue } from './api.js'
 import { Answer, confirmAction, Field, Form, NoCommand, operands, option, Paged } from './parts.js'
 
 /** By Kafka's numbers, with the names that commands use. */
@@ -57,10 +57,10 @@ const isSame = (rule, other) => Object.keys(rule).every(field => rule[field] ===
 /** Kafka's own tools can write rules that neither the form nor the commands can name, such as one for the literal name `a*`. */
 const isNameable = rule => userOf(rule) !== '' && isSame(ruleOf(draftOf(rule)), rule)
 
-const wordsOf = (verb, rule) => ['acl', verb, ...operands(userWord(userOf(rule)), OPERATIONS[rule.operation], targetOf(rule)),
+const wordsOf = (verb, rule, user = userWord(userOf(rule))) => ['acl', verb, ...operands(user, OPERATIONS[rule.operation], targetOf(rule)),
   ...rule.permissionType === DENY ? ['--deny'] : [], ...rule.host === '*' ? [] : option('--from', rule.host)]
 
-const commandsOf = (added, removed) => [added && wordsOf('add', added), removed && wordsOf('remove', removed)].filter(Boolean)
+const commandsOf = (added, removed, typedUser) => [added && wordsOf('add', added, typedUser), removed && wordsOf('remove', removed)].filter(Boolean)
 
 const LOCKOUT = html`<p><b>You will lock yourself out:</b> afterwards you cannot change users or ACLs. Another administrator would have to undo it.</p>`
 
@@ -98,13 +98,17 @@ async function change(added, removed) {
 const NEW_RULE = { user: '', permissionType: ALLOW, operation: 3, resourceType: 2, name: '', host: '' }
 
 function RuleForm({ old, close }) {
-  const [draft, setDraft] = useState(old ? draftOf(old) : NEW_RULE)
+  const [draft, setDraft] = useState(old ? { ...draftOf(old), user: userWord(userOf(old)) } : NEW_RULE)
   const field = name => ({ value: draft[name], onType: value => setDraft(before => ({ ...before, [name]: value })) })
   const choices = names => Object.entries(names).map(([code, name]) => html`<option value=${code}>${name}</option>`)
   const rule = ruleOf(draft)
-  const isUnchanged = old && isSame(rule, old)
-  return html`<${Form} label="Save the ACL" close=${close} words=${draft.user && rule.resourceName && !isUnchanged && commandsOf(rule, old)}
-    help="The user * matches all users. A resource name that ends with * is a prefix." submit=${() => isUnchanged || change(rule, old)}>
+  const isUnchanged = old && isSame({ ...rule, principal: old.principal }, old) && [old.principal, userWord(userOf(old))].includes(draft.user)
+  const submit = async () => {
+    const added = ruleOf({ ...draft, user: await typedValue({ user: draft.user }) })
+    return old && isSame(added, old) || change(added, old)
+  }
+  return html`<${Form} label="Save the ACL" close=${close} words=${draft.user && rule.resourceName && !isUnchanged && commandsOf(rule, old, draft.user)}
+    help="The user * matches all users. A resource name that ends with * is a prefix." submit=${submit}>
     <${Field} label="User" required ...${field('user')} />
     <${Field} of="select" label="Permission" ...${field('permissionType')}><option value=${ALLOW}>may</option><option value=${DENY}>may not</option></>
     <${Field} of="select" label="Operation" ...${field('operation')}>${choices(OPERATIONS)}</>

@@ -16,7 +16,7 @@ export const get = path => ask(path).then(response => response.json())
 export const post = (path, body) =>
   ask(path, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) }).then(response => response.json())
 
-/** The node reads typed values as the commands do: `{ setting, text }`, `{ quota, text }` or `{ time }`. */
+/** The node reads typed values as the commands do: `{ setting, text }`, `{ quota, text }`, `{ user }` or `{ time }`. */
 export const typedValue = query => get(`api/v1/values?${new URLSearchParams(query)}`).then(answer => answer.value)
 
 /** Kafka's answers often have only a number. */

@@ -20,7 +20,7 @@ export const quotas = () => kafka('DESCRIBE_CLIENT_QUOTAS', { components: [], st
   .then(({ entries }) => (entries || []).sort((a, b) => payerOf(a.entity).localeCompare(payerOf(b.entity))))
 
 const payerOf = entity => entity
-  .map(({ entityType: type, entityName: name }) => `${TYPES[type][0]}:${name === null ? '*' : type === 'user' ? userWord(name) : name}`)
+  .map(({ entityType: type, entityName: name, isTyped }) => `${TYPES[type][0]}:${name === null ? '*' : type === 'user' && !isTyped ? userWord(name) : name}`)
   .sort().reverse().join(',')
 
 const isNameable = entity => entity.every(({ entityName: name }) => name === null || !/^\*?$|,/.test(name))
@@ -35,7 +35,14 @@ function commandsOf(entity, changes) {
     ...command('unset', changes.filter(([, text]) => !text).map(([key]) => LIMITS[key][0]))]
 }
 
-async function alter(entity, changes) {
+async function storedPart({ entityType, entityName, isTyped }) {
+  if (!isTyped || entityType !== 'user' || entityName === null) return { entityType, entityName }
+  const login = await typedValue({ user: entityName })
+  return { entityType, entityName: login === '*' ? null : login }
+}
+
+async function alter(parts, changes) {
+  const entity = await Promise.all(parts.map(storedPart))
   const ops = await Promise.all(changes.map(async ([key, text]) =>
     ({ key, value: text ? Number(await typedValue({ quota: key, text })) : 0, remove: !text })))
   await kafka('ALTER_CLIENT_QUOTAS', { entries: [{ entity, ops }] }).then(requireDone)
@@ -46,7 +53,7 @@ function QuotaForm({ old, close }) {
   const [draft, setDraft] = useState(before)
   const field = name => ({ value: draft[name], onType: value => setDraft(now => ({ ...now, [name]: value })) })
   const entity = old ? old.entity
-    : Object.keys(TYPES).filter(type => draft[type]).map(type => ({ entityType: type, entityName: draft[type] === '*' ? null : draft[type] }))
+    : Object.keys(TYPES).filter(type => draft[type]).map(type => ({ entityType: type, entityName: draft[type] === '*' ? null : draft[type], isTyped: true }))
   const changes = Object.keys(LIMITS).map(key => [key, (draft[key] || '').trim()]).filter(([key, text]) => text !== (before[key] || ''))
   const submit = () => {
     if (!old && (entity.length === 0 || changes.length === 0)) throw new Error('Enter a user, a client id or an address, and at least one limit.')

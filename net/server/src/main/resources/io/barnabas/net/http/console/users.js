@@ -1,7 +1,7 @@
 // The page of users, ACLs and quotas, and the changes of users.
 import { html, useState } from './vendor/preact-htm.js'
-import { get, kafka, requireDone } from './api.js'
-import { accessRules, Acls, deleteRulesOf, userWord } from './acls.js'
+import { get, kafka, requireDone, typedValue } from './api.js'
+import { accessRules, Acls, deleteRulesOf } from './acls.js'
 import { Answer, Command, confirmAction, count, Field, Form, operands, Paged, useAnswer } from './parts.js'
 import { Quotas, quotas } from './quotas.js'
 
@@ -76,10 +76,10 @@ function UserForm({ user, close }) {
   const type = name => value => setDraft(before => ({ ...before, [name]: value }))
   const submit = () => {
     if (draft.password !== draft.repeated) throw new Error('The two passwords differ.')
-    return user ? changePassword(user, draft.password) : add(draft.name, draft.password)
+    return user ? changePassword(user, draft.password) : typedValue({ user: draft.name }).then(name => add(name, draft.password))
   }
   return html`<${Form} label=${user ? 'Set the password' : 'Add the user'} close=${close} submit=${submit}
-    words=${user ? ['user', 'passwd', ...operands(user)] : draft.name && ['user', 'add', ...operands(userWord(draft.name))]}
+    words=${user ? ['user', 'passwd', ...operands(user)] : draft.name && ['user', 'add', ...operands(draft.name)]}
     help=${`${user ? `For ${user}.` : 'A new user has no permissions until you add an ACL.'} The CLI command generates a password and prints it once.`}>
     ${!user && html`<${Field} label="Name" required autocomplete="off" onType=${type('name')} />`}
     <${Field} label="New password" type="password" required autocomplete="new-password" onType=${type('password')} />
