@@ -59,7 +59,7 @@ public sealed interface From {
         if (text.matches("\\d+")) {
             return new Offset(Long.parseLong(text));
         }
-        return new Time(TimeText.parse(text.matches("@\\d.*") ? text.substring(1) : text, Instant.now()));
+        return new Time(TimeText.parse(text, Instant.now()));
     }
 
     /** Returns the end of a message about a value that was refused. */

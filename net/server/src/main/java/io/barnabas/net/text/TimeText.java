@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * Parses points in time as people type them and programs write them, in UTC unless they name a zone: the forms of
- * {@link DateTimeText}, counts since 1970, and words such as {@code yesterday}.
+ * {@link DateTimeText}, counts since 1970 with or without {@code @}, and words such as {@code yesterday}.
  */
 public final class TimeText {
 
@@ -41,7 +41,7 @@ public final class TimeText {
      * @throws DateTimeException that gives the reason, when the text is not a time or is ambiguous
      */
     public static long parse(String text, Instant now) {
-        String stripped = text.strip();
+        String stripped = text.strip().replaceFirst("^@(?=\\d)", "");
         LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
         return switch (stripped.toLowerCase(Locale.ROOT)) {
             case "now" -> now.toEpochMilli();

@@ -89,6 +89,7 @@ class TypedValuesTest {
         assertThat(ask(values, "/?setting=segment.bytes&text=1MB", "")).isEqualTo("{\"value\":\"1048576\"}");
         assertThat(ask(values, "/?time=1970-01-01 02:00 CET", "")).isEqualTo("{\"value\":\"3600000\"}");
         assertThat(ask(values, "/?time=1969-12-31T23:59:59.999", "")).isEqualTo("{\"value\":\"0\"}");
+        assertThat(ask(values, "/?time=@1798376345161", "")).isEqualTo("{\"value\":\"1798376345161\"}");
         assertRefused(values, "/?setting=retention.ms&text=1M", "", "minutes or months");
         assertRefused(values, "/?time=2026-02-30", "", "does not exist");
         assertRefused(values, "/?time=today&time=now", "", "twice");

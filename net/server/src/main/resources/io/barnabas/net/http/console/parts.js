@@ -6,19 +6,20 @@ export const number = value => value === undefined || value === null ? '–' : v
 
 export const count = (value, one, many = `${one}s`) => `${number(value)} ${value === 1 ? one : many}`
 
+/** A KB has 1024 bytes, as in the commands and in typed sizes. */
 export function bytes(value) {
   if (value === undefined || value < 0) return '–'
   const units = ['B', 'KB', 'MB', 'GB', 'TB']
   let unit = 0
-  while (value >= 1000 && unit < units.length - 1) {
-    value /= 1000
+  while (value >= 1024 && unit < units.length - 1) {
+    value /= 1024
     unit++
   }
   return `${value < 10 && unit ? value.toFixed(1) : Math.round(value)} ${units[unit]}`
 }
 
-/** A time as all pages write it, in UTC. */
-export const time = ms => new Date(ms).toISOString().replace('T', ' ').replace('Z', '')
+/** A time as all pages write it, in UTC. A number beyond the range of dates, such as a timestamp in nanoseconds, stays a number. */
+export const time = ms => Number.isNaN(new Date(ms).getTime()) ? String(ms) : new Date(ms).toISOString().replace('T', ' ').replace('Z', '')
 
 export function duration(ms) {
   const [size, name] = [[86400000, 'day'], [3600000, 'hour'], [60000, 'minute'], [1000, 'second']].find(([size]) => ms >= 2 * size || ms === size)
