@@ -63,6 +63,7 @@ final class Searching {
         findings.omissions().stream()
                 .filter(omission -> omission.reason() != Findings.Reason.LIMIT)
                 .forEach(omission -> err.println("The search is incomplete in " + Controls.shown(omission.inWords())));
+        findings.notes().forEach(note -> err.println(Controls.shown(note)));
         if (!findings.heldBackPartitions().isEmpty()) {
             err.println("A transaction is open in " + Words.partitions(findings.heldBackPartitions())
                     + "; records after its start are not searched until it ends.");

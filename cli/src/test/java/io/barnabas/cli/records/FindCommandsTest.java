@@ -186,6 +186,47 @@ class FindCommandsTest {
         assertThat(http("topic=accounts&key=4711&limit=1").body())
                 .contains("\"keyJson\":\"4711\"", "\"value\":\"long\"", "\"reason\":\"limit\"", "\"continue\":\"0:1\"");
         assertThat(run("find accounts anna --key-format schema").err()).contains("no version of subject");
+        assertNoValue(run("get accounts anna"), 1, "no version of subject");
+    }
+
+    @Test
+    void aDecodedKeySelectsItsRecordsWhateverTheirMessageOrLayout() throws Exception {
+        Path lines =
+                Files.writeString(directory.resolve("keys"), "{\"id\":\"a,b\"}=compact\n{\"id\": \"a,b\"}=spaced\n");
+        Path json = Files.writeString(directory.resolve("key.json"), "{\"type\":\"object\"}");
+        Path proto = Files.writeString(
+                directory.resolve("key.proto"),
+                "syntax = \"proto3\"; message A { int32 n = 1; } message B { string id = 1; }");
+        Map.of("json", json.toString(), "proto", proto + " --key-message B").forEach((topic, schema) -> {
+            succeed("topic create " + topic + " --partitions 1");
+            succeed("produce " + topic + " " + lines + " --key-separator = --key-schema " + schema);
+
+            assertThat(succeed("find " + topic + " {\"id\":\t\"a,b\"} -f %s,").out())
+                    .isEqualTo("spaced,compact,");
+        });
+    }
+
+    @Test
+    void aSearchOfACopyHasAWarning() {
+        succeed("topic create copy --partitions 1 --config follows=abc/copy");
+
+        assertThat(run("get copy anna").err()).contains("is a read-only copy");
+    }
+
+    @Test
+    void aValueIsFoundAsSoonAsItsCommitIsAcknowledged() throws Exception {
+        succeed("topic create balances --partitions 1");
+        try (Producer<byte[], byte[]> producer = producer(Map.of("transactional.id", "bank"))) {
+            producer.initTransactions();
+            for (int i = 0; i < 30; i++) {
+                producer.beginTransaction();
+                send(producer, new ProducerRecord<>("balances", "b".getBytes(UTF_8), ("v" + i).getBytes(UTF_8)));
+                producer.commitTransaction();
+
+                assertThat(http("topic=balances&key=b&keyFormat=text&limit=1").body())
+                        .contains("\"v" + i + "\"");
+            }
+        }
     }
 
     @Test

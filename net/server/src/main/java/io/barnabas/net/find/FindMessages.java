@@ -8,6 +8,7 @@ import io.barnabas.net.find.rules.Findings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -38,8 +39,12 @@ public final class FindMessages {
      *
      * @param keys the encodings of the key
      * @param clientId the client whose quota applies
+     * @param topicId the id of the topic, whose name may have been reused; null from an earlier release
      */
-    record LeaderPart(List<byte[]> keys, @Nullable String clientId) {
+    record LeaderPart(
+            List<byte[]> keys,
+            @Nullable String clientId,
+            @Nullable UUID topicId) {
         LeaderPart {
             keys = List.copyOf(keys);
             if (keys.size() > MAX_KEYS) {

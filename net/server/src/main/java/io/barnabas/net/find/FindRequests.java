@@ -2,6 +2,8 @@ package io.barnabas.net.find;
 
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
@@ -50,14 +52,16 @@ public final class FindRequests {
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final Broker broker;
+    private final CurrentMetadata metadata;
     private final SearchedKeys keys;
     private final LeaderSearches searches;
     private final Semaphore merges = new Semaphore(MAX_MERGES);
 
     public FindRequests(Broker broker, SchemaRegistry schemas, DecompressionBudget unpacking, ClientQuotas quotas) {
         this.broker = broker;
+        this.metadata = new CurrentMetadata(broker.quorum());
         this.keys = new SearchedKeys(schemas);
-        this.searches = new LeaderSearches(broker, unpacking, quotas);
+        this.searches = new LeaderSearches(broker, metadata, unpacking, quotas);
     }
 
     /** Returns a handler that answers searches, and passes other requests on. */
@@ -86,29 +90,20 @@ public final class FindRequests {
         if (!context.access().allowsTopic(Operation.READ, name)) {
             return refused(403, principal + " may not read topic '" + name + "'");
         }
-        TopicInfo topic = broker.quorum().image().topic(name).orElse(null);
-        if (topic == null) {
-            return broker.quorum().image().readableTopic(name).isPresent()
-                    ? refused(400, "topic '" + name + "' is a view, which cannot be searched by key")
-                    : refused(404, "there is no topic '" + name + "'");
-        } else if (RestoreMark.parse(topic.configs().get(TopicConfigs.FOLLOWS.name()))
-                .isPresent()) {
-            return refused(
-                    503,
-                    "topic '" + name
-                            + "' is being restored, and its newest records may be missing until the restore finishes");
-        }
-        SortedMap<Integer, Long> positions = positions(request, topic);
-        if (question.leaderPart() != null) {
-            return searches.search(topic.id(), positions, request, question.leaderPart(), principal)
+        LeaderPart part = question.leaderPart();
+        if (part != null) {
+            TopicInfo topic = broker.quorum().image().topic(name).orElse(null);
+            if (topic == null || (part.topicId() != null && !part.topicId().equals(topic.id()))) {
+                return refused(503, "topic '" + name + "' has just been created or deleted");
+            }
+            return searches.search(topic.id(), positions(request, topic), request, part, principal)
                     .thenApply(Answer::of);
         } else if (!merges.tryAcquire()) {
             return refused(
                     503,
                     "node " + broker.nodeId() + " is already running " + MAX_MERGES + " searches; try again later");
         }
-        return CompletableFuture.supplyAsync(
-                        () -> coordinate(context, request, topic, positions), Thread::startVirtualThread)
+        return CompletableFuture.supplyAsync(() -> coordinate(context, request), Thread::startVirtualThread)
                 .whenComplete((_, _) -> merges.release());
     }
 
@@ -130,11 +125,57 @@ public final class FindRequests {
         return positions;
     }
 
-    private Answer coordinate(
-            RequestContext context, FindRequest request, TopicInfo topic, Map<Integer, Long> positions) {
+    private Answer coordinate(RequestContext context, FindRequest request) {
+        boolean isCurrent = metadata.catchUp();
+        String unconfirmed = "the metadata quorum does not respond, so node " + broker.nodeId()
+                + " may not know all topics and partitions";
+        MetadataImage image = broker.quorum().image();
+        String name = request.topic();
+        TopicInfo topic = image.topic(name).orElse(null);
+        if (topic == null) {
+            if (image.readableTopic(name).isPresent()) {
+                return Answer.refused(400, "topic '" + name + "' is a view, which cannot be searched by key");
+            }
+            return isCurrent
+                    ? Answer.refused(404, "there is no topic '" + name + "'")
+                    : Answer.refused(503, unconfirmed);
+        }
+        String follows = topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "");
+        if (RestoreMark.parse(follows).isPresent()) {
+            return Answer.refused(
+                    503,
+                    "topic '" + name
+                            + "' is being restored, and its newest records may be missing until the restore finishes");
+        } else if (image.links()
+                .owner(topic.id())
+                .filter(link -> link.state() == Link.State.REVERSING)
+                .isPresent()) {
+            return Answer.refused(
+                    503,
+                    "the link of topic '" + name
+                            + "' is being reversed, and may still remove records; search the primary cluster");
+        }
+        Answer answer = search(context, request, topic);
+        Findings findings = answer.findings();
+        if (findings == null) {
+            return answer;
+        }
+        if (!follows.isBlank()) {
+            findings = findings.withNote("Topic '" + name
+                    + "' is a read-only copy; the primary cluster may have newer or different records.");
+        }
+        return Answer.of(
+                isCurrent ? findings : findings.withProblem(new Findings.Problem(Reason.NO_LEADER, unconfirmed)));
+    }
+
+    private Answer search(RequestContext context, FindRequest request, TopicInfo topic) {
+        Map<Integer, Long> positions;
+        SearchedKeys.Encodings encodings;
         LeaderPart part;
         try {
-            part = new LeaderPart(keys.of(request, context.access()), context.clientId());
+            positions = positions(request, topic);
+            encodings = keys.of(request, context.access());
+            part = new LeaderPart(encodings.keys(), context.clientId(), topic.id());
         } catch (RegistryException | IOException e) {
             return Answer.refused(
                     e instanceof RegistryException refusal ? refusal.error().status() : 503,
@@ -162,7 +203,12 @@ public final class FindRequests {
                     .toList()
                     .forEach(CompletableFuture::join);
         }
-        return Answer.of(Objects.requireNonNull(all.get()));
+        Findings findings = Objects.requireNonNull(all.get());
+        return Answer.of(encodings
+                .note()
+                .filter(_ -> findings.records().isEmpty())
+                .map(findings::withNote)
+                .orElse(findings));
     }
 
     /** Asks a leader to search its partitions, and waits for the findings. */

@@ -14,8 +14,18 @@ final class HeldBackMatches implements BatchScanner.Sink {
     /** The offset of the newest match in each producer's open transaction. */
     private final Map<Long, Long> undecided = new HashMap<>();
 
+    private final long end;
     private long lastCommitted = -1;
     private long scannedBytes;
+
+    /** @param end the offset from which only markers count */
+    HeldBackMatches(long end) {
+        this.end = end;
+    }
+
+    boolean hasUndecided() {
+        return !undecided.isEmpty();
+    }
 
     /** The offset of the newest committed match, or of a batch that may have one; -1 when there is none. */
     long lastCommitted() {
@@ -33,6 +43,9 @@ final class HeldBackMatches implements BatchScanner.Sink {
 
     @Override
     public void matched(Match match, BatchHeader batch) {
+        if (match.offset() >= end) {
+            return;
+        }
         if (batch.isTransactional()) {
             undecided.put(batch.producerId(), match.offset());
         } else {

@@ -29,6 +29,7 @@ final class LeaderSearches {
     private static final long IDLE_S = 10;
 
     private final Broker broker;
+    private final CurrentMetadata metadata;
     private final DecompressionBudget unpacking;
     private final ClientQuotas quotas;
     private final Semaphore turns =
@@ -43,8 +44,9 @@ final class LeaderSearches {
             new ArrayBlockingQueue<>(MAX_WAITING),
             Thread.ofPlatform().daemon().name("find-", 0).factory());
 
-    LeaderSearches(Broker broker, DecompressionBudget unpacking, ClientQuotas quotas) {
+    LeaderSearches(Broker broker, CurrentMetadata metadata, DecompressionBudget unpacking, ClientQuotas quotas) {
         this.broker = broker;
+        this.metadata = metadata;
         this.unpacking = unpacking;
         this.quotas = quotas;
         threads.allowCoreThreadTimeOut(true);
@@ -70,11 +72,13 @@ final class LeaderSearches {
 
     private Findings run(
             UUID topicId, Map<Integer, Long> positions, FindRequest request, LeaderPart part, BatchScanner scanner) {
+        CommittingProducers committing = new CommittingProducers(metadata::committingProducers);
         Findings all = Findings.NONE;
         for (Map.Entry<Integer, Long> at : positions.entrySet()) {
             Findings found = broker.replica(topicId, at.getKey())
                     .filter(replica -> replica.leadership().local())
-                    .map(replica -> new PartitionSearch(replica, request, part.keys(), scanner).run(at.getValue()))
+                    .map(replica ->
+                            new PartitionSearch(replica, request, part.keys(), scanner, committing).run(at.getValue()))
                     .orElseGet(() -> Findings.failed(
                             Map.ofEntries(at),
                             Reason.NO_LEADER,

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ final class PartitionSearch {
     private final PartitionReplica replica;
     private final FindRequest request;
     private final BatchScanner scanner;
+    private final CommittingProducers committing;
 
     /** A record must have one of these to match; empty when filters are not asked. */
     private final List<SearchTerm> terms;
@@ -55,10 +57,16 @@ final class PartitionSearch {
     private long skippedOffsets;
     private @Nullable Problem problem;
 
-    PartitionSearch(PartitionReplica replica, FindRequest request, List<byte[]> keys, BatchScanner scanner) {
+    PartitionSearch(
+            PartitionReplica replica,
+            FindRequest request,
+            List<byte[]> keys,
+            BatchScanner scanner,
+            CommittingProducers committing) {
         this.replica = replica;
         this.request = request;
         this.scanner = scanner;
+        this.committing = committing;
         this.terms = request.options().fullScan() ? List.of() : terms(request, keys);
         this.candidates = new OffsetRange[terms.size()];
     }
@@ -99,7 +107,8 @@ final class PartitionSearch {
                 found,
                 List.of(new Findings.Partition(replica.partition(), below, !found.isEmpty(), heldBack, problem)),
                 scannedBytes,
-                skippedOffsets == 0 ? 0 : (long) (skippedOffsets * bytesPerOffset()));
+                skippedOffsets == 0 ? 0 : (long) (skippedOffsets * bytesPerOffset()),
+                List.of());
     }
 
     /** Returns the offset below which records can be searched, and notes a problem if a committed match is beyond it. */
@@ -108,9 +117,16 @@ final class PartitionSearch {
             return end;
         }
         heldBack = true;
-        HeldBackMatches matches = new HeldBackMatches();
+        HeldBackMatches matches = new HeldBackMatches(end);
         try {
             scanner.scan(replica, firstCandidate(stable, end), end, IsolationLevel.READ_UNCOMMITTED, matches);
+            if (matches.hasUndecided()) {
+                // A commit is acknowledged before its markers are written. If that happened before the search,
+                // the producer is still committing, or else its marker is in the log by now.
+                Set<Long> committed = committing.ids();
+                scanner.scan(replica, end, replica.offsets().highWatermark(), IsolationLevel.READ_UNCOMMITTED, matches);
+                committed.forEach(producer -> matches.transactionEnded(producer, false));
+            }
         } finally {
             scannedBytes += matches.scannedBytes();
         }

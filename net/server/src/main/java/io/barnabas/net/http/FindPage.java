@@ -118,6 +118,7 @@ record FindPage(Broker broker, AccessControl control, SchemaRegistry schemas) im
         fields.put("continue", findings.cursor().orElse(null));
         fields.put("matchedPartitions", findings.matchedPartitions());
         fields.put("heldBackPartitions", findings.heldBackPartitions());
+        fields.put("notes", findings.notes());
         fields.put("scannedBytes", findings.scannedBytes());
         fields.put("skippedBytes", findings.skippedBytes());
         return fields;

@@ -26,11 +26,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
@@ -53,6 +56,8 @@ class PartitionSearchTest {
 
     private long timeoutNs = TimeUnit.MINUTES.toNanos(1);
     private LongUnaryOperator quota = _ -> 0;
+
+    private Supplier<Optional<Set<Long>>> committing = () -> Optional.of(Set.of());
 
     @BeforeEach
     void open() {
@@ -209,6 +214,36 @@ class PartitionSearchTest {
     }
 
     @Test
+    void aTransactionThatWasCommittedBeforeItsMarkerArrivedIsFound() {
+        append(new byte[1], "a");
+        replica.stableAt(1);
+        appendInTransaction(1, "a");
+
+        committing = Optional::empty;
+        assertThat(reasons(search("a"))).as("without a quorum").containsExactly(Reason.OPEN_TRANSACTION);
+
+        committing = () -> {
+            replica.stableAt(Long.MAX_VALUE);
+            return Optional.of(Set.of(1L));
+        };
+        assertThat(search("a").records())
+                .as("still committing")
+                .extracting(Match::offset)
+                .containsExactly(1L, 0L);
+
+        replica.stableAt(1);
+        committing = () -> {
+            endTransaction(1, true);
+            replica.stableAt(Long.MAX_VALUE);
+            return Optional.of(Set.of());
+        };
+        assertThat(search("a").records())
+                .as("completed during the search")
+                .extracting(Match::offset)
+                .containsExactly(1L, 0L);
+    }
+
+    @Test
     void aSearchWaitsForAShortTransactionThatHoldsBackAMatch() {
         append(new byte[1], "a");
         replica.stableAt(1);
@@ -297,6 +332,7 @@ class PartitionSearchTest {
                 new Semaphore(1),
                 DecompressionBudget.alone(),
                 new RecordMatcher(request, encodings));
-        return new PartitionSearch(searched, request, encodings, scanner).run(below);
+        return new PartitionSearch(searched, request, encodings, scanner, new CommittingProducers(committing))
+                .run(below);
     }
 }

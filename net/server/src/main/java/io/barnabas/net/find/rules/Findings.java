@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,13 +19,20 @@ import org.jspecify.annotations.Nullable;
  * @param records the matches, newest first: by offset within a partition, and by timestamp between partitions
  * @param scannedBytes the bytes of batches that were read
  * @param skippedBytes an estimate of the bytes that key filters have ruled out
+ * @param notes sentences for people, on reasons for a missing record that lie outside the partitions
  */
-public record Findings(List<Match> records, List<Partition> partitions, long scannedBytes, long skippedBytes) {
+public record Findings(
+        List<Match> records, List<Partition> partitions, long scannedBytes, long skippedBytes, List<String> notes) {
 
-    public static final Findings NONE = new Findings(List.of(), List.of(), 0, 0);
+    public static final Findings NONE = new Findings(List.of(), List.of(), 0, 0, List.of());
 
     /** The most bytes of records in an answer, unless it has only one. */
     public static final int MAX_BYTES = 4 << 20;
+
+    public Findings {
+        // Earlier releases send no notes.
+        notes = Objects.requireNonNullElse(notes, List.of());
+    }
 
     /** The reasons why records may be missing from an answer. */
     public enum Reason {
@@ -75,7 +83,8 @@ public record Findings(List<Match> records, List<Partition> partitions, long sca
                         .map(at -> new Partition(at.getKey(), at.getValue(), false, false, problem))
                         .toList(),
                 0,
-                0);
+                0,
+                List.of());
     }
 
     /**
@@ -115,7 +124,26 @@ public record Findings(List<Match> records, List<Partition> partitions, long sca
                         one.problem()))
                 .sorted(Comparator.comparingInt(Partition::partition))
                 .toList();
-        return new Findings(kept, progress, scannedBytes + other.scannedBytes, skippedBytes + other.skippedBytes);
+        return new Findings(
+                kept,
+                progress,
+                scannedBytes + other.scannedBytes,
+                skippedBytes + other.skippedBytes,
+                concat(notes, other.notes));
+    }
+
+    public Findings withNote(String note) {
+        return new Findings(records, partitions, scannedBytes, skippedBytes, concat(notes, List.of(note)));
+    }
+
+    /** Returns these findings with a problem in each partition that has none. */
+    public Findings withProblem(Problem problem) {
+        List<Partition> affected = partitions.stream()
+                .map(one -> one.problem() != null
+                        ? one
+                        : new Partition(one.partition(), one.below(), one.matched(), one.heldBack(), problem))
+                .toList();
+        return new Findings(records, affected, scannedBytes, skippedBytes, notes);
     }
 
     private static <T> List<T> concat(List<T> first, List<T> second) {

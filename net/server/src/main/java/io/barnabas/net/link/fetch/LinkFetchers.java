@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.Links;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.kafka.MetadataBarrier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

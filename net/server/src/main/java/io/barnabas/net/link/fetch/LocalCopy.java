@@ -13,6 +13,7 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.client.CopiedBatches;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.kafka.MetadataBarrier;
 import io.barnabas.net.mirror.Destination;
 import io.barnabas.net.mirror.MirrorPartition;
 import java.io.IOException;

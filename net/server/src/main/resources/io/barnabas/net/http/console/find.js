@@ -25,6 +25,7 @@ export function FindFields({ criteria, go }) {
 export const FindProblems = ({ summary }) => html`
   ${summary?.incomplete.filter(({ reason }) => reason !== 'limit').map(({ partitions, message }) =>
     html`<div class="state warn" role="status">The search is incomplete in ${named(partitions)}: ${message}.</div>`)}
+  ${summary?.notes.map(note => html`<div class="state warn" role="status">${note}</div>`)}
   ${summary?.heldBackPartitions.length > 0 && html`<p class="soft">A transaction is open in ${named(summary.heldBackPartitions)}; records after its start are not searched until it ends.</p>`}`
 
 const named = partitions => partitions.length > 5 ? `${number(partitions.length)} partitions` : `partition${partitions.length > 1 ? 's' : ''} ${partitions.join(', ')}`

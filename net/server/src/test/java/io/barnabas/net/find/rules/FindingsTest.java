@@ -60,7 +60,7 @@ class FindingsTest {
                         List.of(),
                         false))
                 .toList();
-        return new Findings(matches, List.of(new Findings.Partition(partition, 0, true, false, null)), 0, 0);
+        return new Findings(matches, List.of(new Findings.Partition(partition, 0, true, false, null)), 0, 0, List.of());
     }
 
     private static List<String> places(Findings findings) {

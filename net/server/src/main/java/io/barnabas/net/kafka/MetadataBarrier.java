@@ -1,4 +1,4 @@
-package io.barnabas.net.link.fetch;
+package io.barnabas.net.kafka;
 
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -6,18 +6,18 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Brings this node's image up to date. All callers that arrive during one proposal share the next. */
-final class MetadataBarrier {
+public final class MetadataBarrier {
 
     private final MetadataQuorum quorum;
     private @Nullable CompletableFuture<Void> waiting;
     private boolean isProposing;
 
-    MetadataBarrier(MetadataQuorum quorum) {
+    public MetadataBarrier(MetadataQuorum quorum) {
         this.quorum = quorum;
     }
 
     /** Completes when the image has every command that was committed before this call; fails without a quorum. */
-    CompletableFuture<Void> pass() {
+    public CompletableFuture<Void> pass() {
         CompletableFuture<Void> passed;
         synchronized (this) {
             if (waiting == null) {
@@ -25,12 +25,12 @@ final class MetadataBarrier {
             }
             passed = waiting;
             if (isProposing) {
-                return passed;
+                return passed.copy();
             }
             isProposing = true;
         }
         propose();
-        return passed;
+        return passed.copy();
     }
 
     private void propose() {
