@@ -15,8 +15,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -102,12 +112,37 @@ class ExportApplyTest {
                     .contains("\"unchanged\"");
 
             refusesAllMistakesAtOnce(target);
+            removesButDoesNotAddRulesThatNeverMatch(target);
             checksTheRightsOfItsUser(target, file);
             failsWithoutItsRegistry(target);
             assertThat(target.done("export")).isEqualTo(export);
             failsWhileADifferenceIsLeft(target, file);
             asksBeforeLosses(target);
         }
+    }
+
+    private static void removesButDoesNotAddRulesThatNeverMatch(Cluster cluster) throws Exception {
+        Properties settings = Utils.loadProps(cluster.local.clientSettings().toString());
+        settings.put("bootstrap.servers", cluster.local.bootstrap());
+        try (Admin admin = Admin.create(settings)) {
+            for (String principal : List.of("Group:ops", "spiffe://app", "User:anna")) {
+                String rule = principal + " read topic:x --from localhost";
+                assertThat(cluster.run("", "acl add " + rule).exit()).isEqualTo(2);
+
+                admin.createAcls(List.of(new AclBinding(
+                                new ResourcePattern(ResourceType.TOPIC, "x", PatternType.LITERAL),
+                                new AccessControlEntry(
+                                        principal, "localhost", AclOperation.READ, AclPermissionType.ALLOW))))
+                        .all()
+                        .get();
+
+                assertThat(cluster.run("", "acl list").err()).contains("can never match");
+                cluster.done("acl remove " + rule);
+            }
+        }
+        assertThat(cluster.run("", "quota set address:localhost connections=1").err())
+                .contains("can never match");
+        cluster.done("quota unset address:localhost connections");
     }
 
     private void fill(Cluster cluster) {
