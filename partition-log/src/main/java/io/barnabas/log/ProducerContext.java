@@ -22,6 +22,14 @@ public interface ProducerContext {
     /** Whether this node has just refused a batch that comes before this one, and that the producer sends again. */
     boolean isEarlierBatchMissing();
 
+    /**
+     * Whether the producer is known to wait for the answer to no earlier batch. If not, such a batch may be on its way, or at
+     * another node. The node's own producers append in order.
+     */
+    default boolean isOldestUnanswered() {
+        return true;
+    }
+
     /** The offset at which the log must end for the batch to be stored; empty when it may end anywhere. */
     default OptionalLong expectedOffset() {
         return OptionalLong.empty();

@@ -57,22 +57,26 @@ record PendingAppend(
     }
 
     /**
-     * Checks the sequence of a client's batch. Of several batches that were sent ahead, a later one must not be stored while
-     * the first has yet to be sent again. The producer sends the later one again behind the first, unless it is told that
-     * sequences are missing: librdkafka then ends for good.
+     * Checks the sequence of a client's batch. Of several batches that were sent ahead, a later one must not be stored before
+     * the first. Where the ledger cannot tell which is the first, the producer has to show it. An early batch is not reported
+     * as out of order, which is fatal for librdkafka.
      */
     private SequenceCheck inTurn(ProducerLedger producers, Optional<TransactionPermit> permit) {
         SequenceCheck check = producers.check(batch.header(), permit);
-        boolean canBeEarly = switch (check) {
-            case SequenceCheck.Next(boolean isSure) -> !isSure;
-            case SequenceCheck.OutOfOrder late -> true;
-            case SequenceCheck.NotInTransaction unknown -> true;
+        boolean isEarly = switch (check) {
+            case SequenceCheck.Next(boolean isSure) ->
+                !isSure
+                        && (producer().isEarlierBatchMissing()
+                                || batch.header().baseSequence() != 0
+                                        && !producer().isOldestUnanswered());
+            case SequenceCheck.OutOfOrder _, SequenceCheck.NotInTransaction _ ->
+                producer().isEarlierBatchMissing();
             default -> false;
         };
-        return canBeEarly && producer().isEarlierBatchMissing()
-                ? new SequenceCheck.Early(
-                        "the batches of producer " + batch.header().producerId() + " before sequence "
-                                + batch.header().baseSequence() + " were rejected and must be sent again first")
+        return isEarly
+                ? new SequenceCheck.Early("batches of producer "
+                        + batch.header().producerId() + " before sequence "
+                        + batch.header().baseSequence() + " may be missing; retry from the oldest unanswered batch")
                 : check;
     }
 

@@ -23,7 +23,7 @@ public sealed interface SequenceCheck {
     /** Sequences are missing before the batch, or it is older than all that are remembered. */
     record OutOfOrder(String message) implements Wrong {}
 
-    /** An earlier batch was refused, and the producer has yet to send it again, and this one behind it. */
+    /** An earlier batch may be missing. The producer has to retry, beginning with its oldest unanswered batch. */
     record Early(String message) implements Wrong {}
 
     /** A newer epoch of the producer is known. */

@@ -194,6 +194,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                         new TransactionPartition(led.topic().id(), led.replica().partition()),
                         request.transactionalId(),
                         context.apiVersion() < FIRST_VERSION_THAT_ADDS_PARTITIONS,
+                        answer,
                         context.eventLoop());
         PendingProduce.Append append = pending.add(led.replica(), outcome -> {
             if (outcome instanceof AppendOutcome.Appended) {

@@ -8,6 +8,8 @@ import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isAnnounced whether the client itself has added the partition to the transaction at the coordinator, as older
  *     clients do
+ * @param answer the batch's part of the response
  * @param eventLoop the event loop of the producer's connection
  */
 record SentBatch(
@@ -25,6 +28,7 @@ record SentBatch(
         TransactionPartition partition,
         @Nullable String transactionalId,
         boolean isAnnounced,
+        PartitionProduceResponse answer,
         Executor eventLoop)
         implements ProducerContext {
 
@@ -43,5 +47,11 @@ record SentBatch(
     @Override
     public boolean isEarlierBatchMissing() {
         return turnedAway.isEarlierMissing(writer, header.baseSequence());
+    }
+
+    @Override
+    public boolean isOldestUnanswered() {
+        // A batch whose request has timed out while it waited is among the refused ones, but is not a retry.
+        return turnedAway.isOldest(writer, header.baseSequence()) && answer.errorCode() == Errors.NONE.code();
     }
 }

@@ -11,6 +11,9 @@ import org.apache.kafka.common.Uuid;
  * Remembers for a short time which batches of idempotent producers this node has refused although the producers will send
  * them again, for example because the node was not the leader yet. A producer sends several batches ahead, so later ones may
  * arrive after the node has begun to accept them, but before the first one arrives again.
+ *
+ * <p>Producers retry in order. So when the lowest refused batch arrives again, no batch before it is unanswered, also not at
+ * another node. Only then may a producer that a partition does not know begin at a sequence other than 0.
  */
 final class TurnedAwayBatches {
 
@@ -19,6 +22,9 @@ final class TurnedAwayBatches {
      * can be under way to a busy node.
      */
     private static final long MEMORY_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The age from which an entry gives way to a new one: twice the default of {@code retry.backoff.max.ms}. */
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int MOST = 10_000;
 
@@ -51,8 +57,12 @@ final class TurnedAwayBatches {
         // Only the oldest entries are checked: when leadership moves, thousands of producers have batches refused at
         // once.
         Iterator<TurnedAway> eldest = lowest.values().iterator();
-        while (isPast(eldest.next(), now) || lowest.size() > MOST) {
+        while (now - eldest.next().atNs() > (lowest.size() > MOST ? RETRY_NS : MEMORY_NS)) {
             eldest.remove();
+        }
+        if (lowest.size() > MOST) {
+            // If new entries displaced those whose retry is due, no retry would ever be recognized.
+            lowest.remove(writer);
         }
         newestNs = now;
     }
@@ -82,6 +92,12 @@ final class TurnedAwayBatches {
             TurnedAway found = lowest.get(writer);
             return found != null && !isPast(found, clockNs.getAsLong()) && isBefore(found.sequence(), sequence);
         }
+    }
+
+    /** Whether a batch has been refused before, and no batch with a lower sequence has. */
+    synchronized boolean isOldest(Writer writer, int sequence) {
+        TurnedAway found = lowest.get(writer);
+        return found != null && found.sequence() == sequence;
     }
 
     private boolean isQuiet() {

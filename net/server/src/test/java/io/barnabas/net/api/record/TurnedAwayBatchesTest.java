@@ -3,6 +3,7 @@ package io.barnabas.net.api.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.api.record.TurnedAwayBatches.Writer;
+import java.util.BitSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.Uuid;
@@ -64,11 +65,41 @@ class TurnedAwayBatchesTest {
     @Test
     void whoIsTurnedAwayForEverFillsNoMemory() {
         for (int i = 0; i < 50_000; i++) {
+            nowNs.addAndGet(TimeUnit.MICROSECONDS.toNanos(300));
             turnedAway.add(new Writer(Uuid.ZERO_UUID, "t", 0, i, (short) 0), 0);
         }
         assertThat(turnedAway.isEarlierMissing(new Writer(Uuid.ZERO_UUID, "t", 0, 0, (short) 0), 1))
                 .isFalse();
         assertThat(turnedAway.isEarlierMissing(new Writer(Uuid.ZERO_UUID, "t", 0, 49_999, (short) 0), 1))
                 .isTrue();
+    }
+
+    @Test
+    void onlyTheRetryOfTheLowestRefusedBatchIsTheOldest() {
+        assertThat(turnedAway.isOldest(WRITER, 7)).isFalse();
+        turnedAway.add(WRITER, 7);
+        assertThat(turnedAway.isOldest(WRITER, 5)).isFalse();
+        turnedAway.add(WRITER, 5);
+        assertThat(turnedAway.isOldest(WRITER, 7)).isFalse();
+        assertThat(turnedAway.isOldest(WRITER, 5)).isTrue();
+    }
+
+    @Test
+    void moreProducersThanAreRememberedAllGetTheirTurn() {
+        BitSet waiting = new BitSet();
+        waiting.set(0, 30_000);
+        for (int retry = 0; retry < 4; retry++) {
+            for (int id : waiting.stream().toArray()) {
+                Writer writer = new Writer(Uuid.ZERO_UUID, "t", 0, id, (short) 0);
+                if (turnedAway.isOldest(writer, 5)) {
+                    turnedAway.taken(writer, 5);
+                    waiting.clear(id);
+                } else {
+                    turnedAway.add(writer, 5);
+                }
+            }
+            nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
+        }
+        assertThat(waiting.cardinality()).isZero();
     }
 }
