@@ -11,14 +11,17 @@ import java.util.function.BooleanSupplier;
  * @param roundFrames whether one frame may carry the messages of many partitions
  * @param filesOnFirstWrite whether a replica may have no files until its first batch is written
  * @param keyFilters whether segments may have key filters, on the disks and in the remote storage
+ * @param formerBatches whether snapshots may have the last batches of each producer under former leaders
  */
 public record LogFeatures(
         boolean recoveryPoints,
         BooleanSupplier journal,
         BooleanSupplier roundFrames,
         BooleanSupplier filesOnFirstWrite,
-        BooleanSupplier keyFilters) {
+        BooleanSupplier keyFilters,
+        BooleanSupplier formerBatches) {
 
     /** The features of the newest level. */
-    public static final LogFeatures ALL = new LogFeatures(true, () -> true, () -> true, () -> true, () -> true);
+    public static final LogFeatures ALL =
+            new LogFeatures(true, () -> true, () -> true, () -> true, () -> true, () -> true);
 }

@@ -150,7 +150,8 @@ final class LocalHosts implements AutoCloseable {
                         () -> haveRecoveryPoints,
                         () -> haveRecoveryPoints,
                         () -> haveRecoveryPoints && filesOnFirstWrite,
-                        () -> keyFilters)));
+                        () -> keyFilters,
+                        () -> true)));
         running.put(id, host);
         return host;
     }

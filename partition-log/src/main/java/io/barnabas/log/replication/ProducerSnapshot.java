@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.barnabas.log.proto.KnownBatch;
 import io.barnabas.log.proto.KnownProducer;
 import io.barnabas.log.proto.KnownProducers;
+import io.barnabas.log.rules.FormerBatches;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.segment.SegmentFiles;
@@ -161,30 +162,37 @@ public record ProducerSnapshot(long offset, long highWatermark, ProducerLedger p
                 .setTransactionStart(entry.transactionStart())
                 .setMarkerOffset(entry.markerOffset())
                 .setEndNumber(entry.endNumber())
-                .setSeenMs(entry.seenMs());
-        entry.batches()
-                .forEach(sent -> message.addBatches(KnownBatch.newBuilder()
-                        .setFirstSequence(sent.firstSequence())
-                        .setLastSequence(sent.lastSequence())
-                        .setFirstOffset(sent.firstOffset())
-                        .setLastOffset(sent.lastOffset())));
+                .setSeenMs(entry.seenMs())
+                .setLeaderEpoch(entry.former().leaderEpoch());
+        entry.batches().forEach(sent -> message.addBatches(encode(sent)));
+        entry.former().batches().forEach(sent -> message.addFormerBatches(encode(sent)));
         return message.build();
+    }
+
+    private static KnownBatch.Builder encode(ProducerEntry.Sent sent) {
+        return KnownBatch.newBuilder()
+                .setFirstSequence(sent.firstSequence())
+                .setLastSequence(sent.lastSequence())
+                .setFirstOffset(sent.firstOffset())
+                .setLastOffset(sent.lastOffset());
     }
 
     private static ProducerEntry decode(KnownProducer producer) {
         return new ProducerEntry(
                 producer.getProducerId(),
                 (short) producer.getProducerEpoch(),
-                producer.getBatchesList().stream()
-                        .map(sent -> new ProducerEntry.Sent(
-                                sent.getFirstSequence(),
-                                sent.getLastSequence(),
-                                sent.getFirstOffset(),
-                                sent.getLastOffset()))
-                        .toList(),
+                decode(producer.getBatchesList()),
                 producer.getTransactionStart(),
                 producer.getMarkerOffset(),
                 producer.getEndNumber(),
-                producer.getSeenMs());
+                producer.getSeenMs(),
+                new FormerBatches(producer.getLeaderEpoch(), decode(producer.getFormerBatchesList())));
+    }
+
+    private static List<ProducerEntry.Sent> decode(List<KnownBatch> batches) {
+        return batches.stream()
+                .map(sent -> new ProducerEntry.Sent(
+                        sent.getFirstSequence(), sent.getLastSequence(), sent.getFirstOffset(), sent.getLastOffset()))
+                .toList();
     }
 }

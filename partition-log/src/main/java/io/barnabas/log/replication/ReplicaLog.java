@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -57,6 +58,7 @@ final class ReplicaLog implements Closeable {
      * @param directory the directory of the segments
      * @param incarnation the incarnation of the replica
      * @param recoveryPoint what is known of the log outside of its directory
+     * @param storesFormerBatches whether the feature level lets snapshots have the batches of former leaders
      * @param disk runs writes and syncs
      */
     record Setting(
@@ -68,6 +70,7 @@ final class ReplicaLog implements Closeable {
             IndexSink index,
             FlushMode flushMode,
             LongSupplier producerIdleMs,
+            BooleanSupplier storesFormerBatches,
             DiskWriter disk,
             LongSupplier clockMs,
             LogMetrics metrics) {
@@ -263,7 +266,10 @@ final class ReplicaLog implements Closeable {
 
     private ProducerSnapshot snapshot() {
         producers.expire(setting.clockMs().getAsLong(), setting.producerIdleMs().getAsLong());
-        return new ProducerSnapshot(endOffset, owner.highWatermark(), producers.copy());
+        return new ProducerSnapshot(
+                endOffset,
+                owner.highWatermark(),
+                setting.storesFormerBatches().getAsBoolean() ? producers.copy() : producers.withoutFormerBatches());
     }
 
     /**

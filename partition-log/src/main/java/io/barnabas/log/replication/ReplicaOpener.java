@@ -199,6 +199,7 @@ final class ReplicaOpener {
                         directories.index(id, root),
                         config.flushMode(),
                         () -> dynamic.get().producerIdleMs(),
+                        config.features().formerBatches(),
                         environment.disks().of(id),
                         environment.clockMs(),
                         environment.metrics()),

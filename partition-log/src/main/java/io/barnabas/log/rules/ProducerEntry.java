@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param markerOffset offset of the last marker that ended one of its transactions here, or {@link #NONE}
  * @param endNumber number of the last transaction of its epoch that ended here, see {@link io.barnabas.log.rules.TransactionEnd}
  * @param seenMs when its last batch or marker was seen, in milliseconds since 1970
+ * @param former its last batches of that epoch under former leaders
  */
 public record ProducerEntry(
         long producerId,
@@ -22,11 +23,12 @@ public record ProducerEntry(
         long transactionStart,
         long markerOffset,
         int endNumber,
-        long seenMs) {
+        long seenMs,
+        FormerBatches former) {
 
     /**
-     * The number of batches remembered: an idempotent producer has at most five requests in flight, so a retry is one of the
-     * last five.
+     * The number of batches remembered: an idempotent producer has at most five requests in flight to a node, so a retry is
+     * one of the last five that a leader has stored.
      */
     public static final int REMEMBERED = 5;
 
@@ -65,13 +67,21 @@ public record ProducerEntry(
                 batch.isTransactional() ? batch.baseOffset() : NONE,
                 NONE,
                 0,
-                seenMs);
+                seenMs,
+                new FormerBatches(batch.partitionLeaderEpoch(), List.of()));
     }
 
     /** Creates the entry of an unknown producer from a transaction marker. */
     static ProducerEntry firstEnd(BatchHeader marker, int number, long seenMs) {
         return new ProducerEntry(
-                marker.producerId(), marker.producerEpoch(), List.of(), NONE, marker.lastOffset(), number, seenMs);
+                marker.producerId(),
+                marker.producerEpoch(),
+                List.of(),
+                NONE,
+                marker.lastOffset(),
+                number,
+                seenMs,
+                FormerBatches.NONE);
     }
 
     /** Returns the entry with one more batch. */
@@ -89,7 +99,10 @@ public record ProducerEntry(
                 batch.isTransactional() && !isInTransaction() ? batch.baseOffset() : transactionStart,
                 markerOffset,
                 isSameEpoch ? endNumber : 0,
-                seenMs);
+                seenMs,
+                isSameEpoch
+                        ? former.next(batch.partitionLeaderEpoch(), batches)
+                        : new FormerBatches(batch.partitionLeaderEpoch(), List.of()));
     }
 
     /** Returns the entry after the end of the producer's transaction. */
@@ -101,7 +114,13 @@ public record ProducerEntry(
                 NONE,
                 marker.lastOffset(),
                 number,
-                seenMs);
+                seenMs,
+                FormerBatches.NONE);
+    }
+
+    ProducerEntry withoutFormer() {
+        return new ProducerEntry(
+                producerId, epoch, batches, transactionStart, markerOffset, endNumber, seenMs, FormerBatches.NONE);
     }
 
     /** Whether the producer has an open transaction on this partition. */
@@ -124,7 +143,8 @@ public record ProducerEntry(
         long start = transactionStart < offset ? transactionStart : NONE;
         return earlier.isEmpty() && marker == NONE
                 ? Optional.empty()
-                : Optional.of(new ProducerEntry(producerId, epoch, earlier, start, marker, endNumber, seenMs));
+                : Optional.of(new ProducerEntry(
+                        producerId, epoch, earlier, start, marker, endNumber, seenMs, FormerBatches.NONE));
     }
 
     /** The last offset of the producer's newest batch, or of its marker: compaction keeps at least the header there. */

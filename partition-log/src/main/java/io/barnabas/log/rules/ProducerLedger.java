@@ -26,7 +26,7 @@ import java.util.TreeSet;
  * <ul>
  *   <li>within an epoch the sequence follows the last one, and 0 follows {@link Integer#MAX_VALUE};
  *   <li>a higher epoch begins at sequence 0, a lower one is fenced;
- *   <li>a batch equal in sequences to one of the last five is a duplicate;
+ *   <li>a batch equal in sequences to one of the last five, or to one of the {@link FormerBatches}, is a duplicate;
  *   <li>an unknown producer may begin at any sequence: it was idle for long, or the topic was created anew under it. So may
  *       a producer of which only the end of a transaction is known, unless that transaction is the first of its epoch.
  * </ul>
@@ -139,8 +139,13 @@ public final class ProducerLedger {
                             + " at sequence " + first + " instead of 0");
         }
         int expected = (last.get() + 1) & Integer.MAX_VALUE;
-        return first == expected
-                ? NEXT
+        if (first == expected) {
+            return NEXT;
+        }
+        Optional<ProducerEntry.Sent> twin =
+                known.get().former().find(header, known.get().lastOffset());
+        return twin.isPresent()
+                ? new Duplicate(twin.get().firstOffset(), twin.get().lastOffset())
                 : new OutOfOrder("producer " + header.producerId() + " sent sequences " + first + " to "
                         + header.lastSequence() + ", but sequence " + expected + " was expected");
     }
@@ -260,6 +265,11 @@ public final class ProducerLedger {
                 .sorted(Comparator.comparingLong(ProducerEntry::seenMs).reversed())
                 .limit(most)
                 .toList());
+    }
+
+    /** Returns a copy for a snapshot that may not have {@link FormerBatches} yet. */
+    public ProducerLedger withoutFormerBatches() {
+        return of(entries.values().stream().map(ProducerEntry::withoutFormer).toList());
     }
 
     /** Returns a copy that changes independently from here on. */

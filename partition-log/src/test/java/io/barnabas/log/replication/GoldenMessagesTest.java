@@ -7,6 +7,7 @@ import io.barnabas.log.replication.rules.LeaderHistory;
 import io.barnabas.log.replication.rules.LogPosition;
 import io.barnabas.log.replication.rules.Message;
 import io.barnabas.log.replication.rules.ReplicaId;
+import io.barnabas.log.rules.FormerBatches;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.ProducerLedger;
 import java.nio.ByteBuffer;
@@ -61,8 +62,8 @@ class GoldenMessagesTest {
                 bytes(LaneTest.joined(
                         List.of(MessageCodec.roundPrefix(true, 1), one, MessageCodec.roundPrefix(false, 2), two))),
                 bytes -> MessageCodec.messagesOf(ByteBuffer.wrap(bytes))));
-        ProducerEntry producer =
-                new ProducerEntry(5, (short) 6, List.of(new ProducerEntry.Sent(0, 9, 80, 89)), 80, -1, 3, 1_234);
+        ProducerEntry producer = new ProducerEntry(
+                5, (short) 6, List.of(new ProducerEntry.Sent(0, 9, 80, 89)), 80, -1, 3, 1_234, FormerBatches.NONE);
         samples.add(new GoldenBytes.Sample(
                 "ProducersOfBeginner",
                 List.of(99L, 89L, producer),
@@ -95,5 +96,15 @@ class GoldenMessagesTest {
         byte[] bytes = new byte[buffer.remaining()];
         buffer.get(bytes);
         return bytes;
+    }
+
+    @Test
+    void aSnapshotKeepsTheBatchesOfFormerLeaders() throws Exception {
+        FormerBatches former = new FormerBatches(4, List.of(new ProducerEntry.Sent(0, 9, 10, 19)));
+        ProducerEntry entry =
+                new ProducerEntry(5, (short) 6, List.of(new ProducerEntry.Sent(70, 79, 80, 89)), -1, -1, 0, 1, former);
+        ProducerSnapshot snapshot = new ProducerSnapshot(90, 90, ProducerLedger.of(List.of(entry)));
+        assertThat(ProducerSnapshot.decode(snapshot.encode()).producers().entries())
+                .containsExactly(entry);
     }
 }

@@ -322,6 +322,7 @@ final class JournalSimulation {
                     IndexSink.NONE,
                     FlushMode.SYNC,
                     () -> Long.MAX_VALUE,
+                    () -> true,
                     writer,
                     () -> 0,
                     metrics);

@@ -48,6 +48,27 @@ class ProducerLedgerTest {
     }
 
     @Test
+    void theLastFiveOfTwoFormerLeadersAreDuplicatesToo() {
+        for (int i = 0; i < 40; i++) {
+            ledger.record(batch(1, 0, i, 1).placedAt(100 + i, i / 10));
+        }
+        for (int i = 0; i < 40; i++) {
+            if (i >= 10 && i % 10 >= 5) {
+                assertThat(ledger.check(batch(1, 0, i, 1))).isEqualTo(new Duplicate(100 + i, 100 + i));
+            } else {
+                assertThat(ledger.check(batch(1, 0, i, 1))).isInstanceOf(OutOfOrder.class);
+            }
+        }
+        ProducerLedger wrapped = ledger.copy();
+        wrapped.record(batch(1, 0, 3, 1).placedAt(103 + (1L << 31), 3));
+        assertThat(wrapped.check(batch(1, 0, 25, 1)))
+                .as("after the sequence has wrapped")
+                .isInstanceOf(OutOfOrder.class);
+        ledger.record(batch(1, 1, 0, 1).placedAt(140, 3));
+        assertThat(ledger.check(batch(1, 1, 25, 1))).as("in a new epoch").isInstanceOf(OutOfOrder.class);
+    }
+
+    @Test
     void anUnknownProducerBeginsAnywhere() {
         assertThat(ledger.check(batch(8, 4, 1_000, 2))).isEqualTo(new Next(false));
         assertNext(batch(8, 4, 1_000, 2));

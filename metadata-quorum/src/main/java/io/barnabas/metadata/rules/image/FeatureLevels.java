@@ -65,7 +65,9 @@ public final class FeatureLevels {
         /** The metadata lists the topics that were deleted last. */
         DELETED_TOPICS(9, "erasure of topics that were deleted while a node was down"),
         /** A registration gives a lost member back to its partition, which earlier releases would replace. */
-        RETURNING_DISKS(9, "replicas that resume when a missing disk returns");
+        RETURNING_DISKS(9, "replicas that resume when a missing disk returns"),
+        /** Producer snapshots have each producer's last batches under former leaders. */
+        FORMER_BATCHES(9, "detection of duplicates across a leader change followed by a restart");
 
         private final int level;
         private final String words;

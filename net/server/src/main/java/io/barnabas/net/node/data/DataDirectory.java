@@ -263,7 +263,8 @@ public final class DataDirectory implements AutoCloseable {
                 () -> has(Feature.JOURNAL),
                 () -> has(Feature.ROUND_FRAMES),
                 () -> has(Feature.FILES_ON_FIRST_WRITE),
-                () -> has(Feature.KEY_FILTERS));
+                () -> has(Feature.KEY_FILTERS),
+                () -> has(Feature.FORMER_BATCHES));
     }
 
     private boolean has(Feature feature) {
