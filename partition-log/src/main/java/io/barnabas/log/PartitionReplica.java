@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.IsolationLevel;
@@ -35,6 +36,18 @@ public interface PartitionReplica {
 
     /** Start, high watermark and end of the log on this replica, in offsets. */
     Offsets offsets();
+
+    /**
+     * Whether the high watermark is current. After a restart or an election it is only a lower bound, until enough replicas
+     * have answered the leader and a follower has caught up. The records below it can be read meanwhile, but neither it nor
+     * the last stable offset may be presented as the end of the partition. Call this before {@link #offsets}.
+     */
+    boolean knowsHighWatermark();
+
+    /** The high watermark; empty unless this replica {@linkplain #knowsHighWatermark knows} it. */
+    default OptionalLong currentHighWatermark() {
+        return knowsHighWatermark() ? OptionalLong.of(offsets().highWatermark()) : OptionalLong.empty();
+    }
 
     /** The offset up to which the follower on a node has the log; -1 when that is not known, as on all but the leader. */
     long followerEndOffset(int node);
@@ -157,7 +170,8 @@ public interface PartitionReplica {
 
     /**
      * Answers a ListOffsets query within the records that the isolation level shows; {@link TimestampOffset#NONE} when
-     * nothing matches.
+     * nothing matches. Fails with Kafka's {@code OffsetNotAvailableException} if the answer depends on a high watermark that
+     * this replica does not {@linkplain #knowsHighWatermark know}.
      */
     CompletableFuture<TimestampOffset> offsetFor(OffsetQuery query, IsolationLevel isolation);
 
@@ -262,6 +276,13 @@ public interface PartitionReplica {
 
     /** The queries of ListOffsets. */
     sealed interface OffsetQuery {
+
+        /** Whether a higher high watermark could change an answer to this query. */
+        default boolean dependsOnEnd(TimestampOffset answer) {
+            return this instanceof Latest
+                    || this instanceof MaxTimestamp
+                    || this instanceof AtOrAfter && answer.offset() < 0;
+        }
         /** The log start offset. */
         record Earliest() implements OffsetQuery {}
 

@@ -100,4 +100,30 @@ class MinInsyncReplicasTest {
     private static ByteBuffer sent() {
         return Batches.idempotent(7, (short) 0, 0, "again");
     }
+
+    @Test
+    void withoutThemNeitherANewLeaderNorItsFollowerKnowsTheHighWatermark() throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.SYNC)) {
+            UUID group = hosts.create("t", LogConfig.DEFAULT.withMinInsyncReplicas(3));
+            PartitionReplica former = hosts.leader(group);
+            int first = former.leadership().leader();
+            int second = first % 3 + 1;
+            int third = second % 3 + 1;
+            hosts.stop(third);
+            former.append(Batches.of("a"), Acks.LEADER).get();
+            assertThat(former.currentHighWatermark()).hasValue(0);
+
+            hosts.handOver(group, first, second);
+            PartitionReplica leader = hosts.leader(group);
+            await().until(former::isCaughtUp);
+            assertThat(leader.currentHighWatermark()).isEmpty();
+            assertThat(former.currentHighWatermark()).isEmpty();
+            assertThat(leader.trimTo(PartitionReplica.HIGH_WATERMARK).get()).isInstanceOf(TrimOutcome.Refused.class);
+
+            hosts.start(third);
+            await().until(former::knowsHighWatermark);
+            assertThat(former.currentHighWatermark()).hasValue(1);
+            assertThat(leader.currentHighWatermark()).hasValue(1);
+        }
+    }
 }

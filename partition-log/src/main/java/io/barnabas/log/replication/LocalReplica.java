@@ -44,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -189,8 +190,9 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     /** @param stable the last stable offset */
     void committed(long offset, long stable) {
-        highWatermark = offset;
+        // In this order, a reader that finds the high watermark current finds the last stable offset current too.
         stableOffset = stable;
+        highWatermark = offset;
         reads.offsetsMoved();
     }
 
@@ -449,6 +451,15 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         return remote.offsets(localOffsets());
     }
 
+    @Override
+    public boolean knowsHighWatermark() {
+        ReplicaDriver running = running();
+        return running != null
+                && caughtUp
+                && !config.tiering().needsRepair()
+                && running.state().coversEarlierEpochs(highWatermark);
+    }
+
     /** The bounds of the log on this disk. */
     Offsets localOffsets() {
         ReplicaDriver running = driver;
@@ -504,6 +515,10 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     @Override
     public CompletableFuture<TrimOutcome> trimTo(long offset) {
+        if (leads() && !knowsHighWatermark() && (offset == HIGH_WATERMARK || offset > highWatermark)) {
+            return CompletableFuture.completedFuture(
+                    new TrimOutcome.Refused(AppendRefusal.NOT_ENOUGH_REPLICAS, unknownEnd()));
+        }
         return remote.isEnabled() ? remote.trimTo(offset) : trimLocally(offset);
     }
 
@@ -573,7 +588,18 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
 
     @Override
     public CompletableFuture<TimestampOffset> offsetFor(OffsetQuery query, IsolationLevel isolation) {
-        return remote.isEnabled() ? remote.offsetFor(query, isolation) : local.offsetFor(query, isolation);
+        boolean knowsEnd = knowsHighWatermark();
+        CompletableFuture<TimestampOffset> found =
+                remote.isEnabled() ? remote.offsetFor(query, isolation) : local.offsetFor(query, isolation);
+        return knowsEnd
+                ? found
+                : found.thenCompose(answer -> query.dependsOnEnd(answer)
+                        ? CompletableFuture.failedFuture(new OffsetNotAvailableException(unknownEnd()))
+                        : found);
+    }
+
+    private String unknownEnd() {
+        return "the end offset of " + this + " is unknown until enough replicas are in sync";
     }
 
     LeaderHistory history() {

@@ -132,8 +132,11 @@ final class ManifestWriter {
                     // The manifest may have strayed into an empty store that stood in for the right one.
                     ObjectStore.requireMarker(stored.store());
                 }
-                Manifest after = change.apply(before)
-                        .stamped(epoch, clockMs.getAsLong(), local.offsets().highWatermark(), isFinal);
+                // A new leader may not know yet how far the log was committed.
+                var offsets = local.offsets();
+                long committed =
+                        Math.clamp(before.stamp().highWatermark(), offsets.highWatermark(), offsets.logEndOffset());
+                Manifest after = change.apply(before).stamped(epoch, clockMs.getAsLong(), committed, isFinal);
                 after = replicated.isAvailable() ? after : after.withoutEarlierStarts();
                 version = Optional.empty();
                 Optional<String> replaced = stored.replace(expected, after);

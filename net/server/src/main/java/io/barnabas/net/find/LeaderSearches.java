@@ -76,13 +76,13 @@ final class LeaderSearches {
         Findings all = Findings.NONE;
         for (Map.Entry<Integer, Long> at : positions.entrySet()) {
             Findings found = broker.replica(topicId, at.getKey())
-                    .filter(replica -> replica.leadership().local())
+                    .filter(replica -> replica.leadership().local() && replica.knowsHighWatermark())
                     .map(replica ->
                             new PartitionSearch(replica, request, part.keys(), scanner, committing).run(at.getValue()))
                     .orElseGet(() -> Findings.failed(
                             Map.ofEntries(at),
                             Reason.NO_LEADER,
-                            "node " + broker.nodeId() + " is no longer the leader"));
+                            "node " + broker.nodeId() + " is no longer the leader, or too few replicas are in sync"));
             all = all.merge(found, request.options().limit());
         }
         return all;

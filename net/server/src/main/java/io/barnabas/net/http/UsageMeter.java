@@ -73,10 +73,11 @@ record UsageMeter(Broker broker, History history) {
     private static Share sizeOf(PartitionReplica replica) {
         long bytes = replica.status().sizeInBytes();
         Optional<RemoteStatus> remote = replica.remoteStatus();
+        boolean knowsEnd = replica.knowsHighWatermark();
         PartitionReplica.Offsets offsets = replica.offsets();
         // Until the leader of a tiered partition has read its manifest, it does not know what the remote storage holds.
         boolean lacksManifest = remote.filter(status -> status.endOffset() < 0).isPresent();
-        if (!replica.leadership().local() || (lacksManifest && offsets.localStartOffset() > 0)) {
+        if (!replica.leadership().local() || !knowsEnd || (lacksManifest && offsets.localStartOffset() > 0)) {
             return new Share(0, 0, 0, 0, bytes, null);
         }
         long records = offsets.highWatermark() - offsets.logStartOffset();

@@ -1,5 +1,6 @@
 package io.barnabas.net.kafka;
 
+import io.barnabas.log.PartitionReplica;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
@@ -31,7 +32,8 @@ public final class PartitionEnds {
     }
 
     /**
-     * Returns the high watermarks; partitions that do not exist or whose leader does not answer are left out. Does not fail.
+     * Returns the high watermarks; partitions that do not exist or whose leader does not answer, or does not know it, are
+     * left out. Does not fail.
      */
     public CompletableFuture<Map<TopicPartition, Long>> of(Collection<TopicPartition> partitions) {
         return find(partitions, true);
@@ -76,6 +78,7 @@ public final class PartitionEnds {
         }
         broker.replica(topic.id(), partition.partition())
                 .filter(replica -> anyReplica || replica.leadership().local())
+                .filter(PartitionReplica::knowsHighWatermark)
                 .ifPresentOrElse(
                         replica -> ends.put(partition, replica.offsets().highWatermark()),
                         () -> elsewhere

@@ -169,7 +169,11 @@ public final class NodeMetrics implements MultiCollector {
     }
 
     private void eachPartition(List<Led> led, List<MetricSnapshot> all) {
-        add(all, led, Metric.HIGH_WATERMARK, one -> one.replica().offsets().highWatermark());
+        add(
+                all,
+                led.stream().filter(one -> one.replica().knowsHighWatermark()).toList(),
+                Metric.HIGH_WATERMARK,
+                one -> one.replica().offsets().highWatermark());
         add(
                 all,
                 led.stream().filter(Led::knowsStart).toList(),

@@ -159,6 +159,15 @@ public final class SharedPartition {
                         - Duration.parse(settings.reset().substring(GroupConfigs.BY_DURATION.length()))
                                 .toMillis());
         };
+        long committed = replica.offsets().highWatermark();
+        if (!(query instanceof OffsetQuery.Earliest)
+                && !replica.knowsHighWatermark()
+                && replica.leadership().local()) {
+            // The start offset is stored for good, so it waits for the high watermark.
+            CompletableFuture<Void> moved = new CompletableFuture<>();
+            replica.whenAbove(committed, () -> moved.complete(null));
+            return moved.thenComposeAsync(_ -> firstOffset());
+        }
         return replica.offsetFor(query)
                 .thenApply(found ->
                         found.offset() >= 0 ? found.offset() : replica.offsets().highWatermark());

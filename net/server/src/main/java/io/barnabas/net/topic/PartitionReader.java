@@ -14,11 +14,12 @@ import org.apache.kafka.common.IsolationLevel;
 /** Reads the committed batches of one partition. */
 public sealed interface PartitionReader permits ReplicaReader, LeaderReader {
 
-    /** Returns a reader of the replica on this node, or else of the leader's. */
+    /** Returns a reader of the replica on this node if it is current, or else of the leader's. */
     static PartitionReader of(Broker broker, TopicInfo topic, int partition) {
         return broker.replica(topic.id(), partition)
                 // Only the leader knows the remote part of a log, and a fetch waits for its download.
                 .filter(replica -> !StorageLayout.dependsOnStore(broker.quorum().image(), topic))
+                .filter(PartitionReplica::knowsHighWatermark)
                 .<PartitionReader>map(ReplicaReader::new)
                 .orElseGet(() -> atLeader(broker, topic, partition));
     }

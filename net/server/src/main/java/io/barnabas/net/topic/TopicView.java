@@ -148,7 +148,8 @@ public final class TopicView<S> {
         }
         TopicInfo info = found.get();
         Optional<PartitionReplica> local = broker.replica(info.id(), 0);
-        boolean leads = broker.leaderOf(info.id(), 0).local() && local.isPresent();
+        boolean leads = broker.leaderOf(info.id(), 0).local()
+                && local.filter(PartitionReplica::knowsHighWatermark).isPresent();
         // Compaction may have removed tombstones that this node has not seen.
         long tombstonesMs = TopicConfigs.resolve(
                         info.configs(), broker.nodeSettings().inForce())

@@ -102,6 +102,20 @@ public record ReplicaState(
         return role instanceof Following follower && !follower.lost() ? follower.leader() : Optional.empty();
     }
 
+    /**
+     * Whether no earlier leader can have shown clients a higher high watermark than this one (KIP-207). That is known once it
+     * has reached the start of the leader's epoch, which takes {@code min.insync.replicas} replicas, and not only a majority.
+     */
+    public boolean coversEarlierEpochs(long watermark) {
+        return switch (role) {
+            case Leading _ -> watermark >= stored.history().lastStart();
+            case Following follower ->
+                follower.history().isPresent()
+                        && watermark >= follower.history().get().lastStart();
+            case Candidate _ -> false;
+        };
+    }
+
     /** Whether the replica leads, or follows a leader whose history it has. */
     public boolean isSettled() {
         return switch (role) {

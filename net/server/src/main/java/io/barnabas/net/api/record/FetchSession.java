@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,7 +157,10 @@ final class FetchSession {
             partition.rank = nextRank++;
             ready.add(partition);
         }
-        return partition.send(result) || result.bytes() > 0 || result.isError();
+        return partition.send(result)
+                || result.bytes() > 0
+                || result.isError()
+                || result.data().errorCode() != Errors.NONE.code();
     }
 
     /**

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
@@ -34,6 +35,8 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
 
     /** The first version whose responses have leader epochs; a response of an older version cannot be written with one. */
     private static final int FIRST_VERSION_WITH_EPOCHS = 4;
+
+    private static final int FIRST_VERSION_WITH_OFFSET_NOT_AVAILABLE = 5;
 
     private static final long LATEST = -1;
     private static final long EARLIEST = -2;
@@ -114,6 +117,11 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestDa
                 ? view.offsetFor(partition.partitionIndex(), query.get())
                 : ((Partitions.Lookup.Led) lookup).replica().offsetFor(query.get(), isolation);
         return search.thenAccept(found -> fill(context, answer, found)).exceptionally(error -> {
+            if (error.getCause() instanceof OffsetNotAvailableException) {
+                boolean isUnderstood = context.apiVersion() >= FIRST_VERSION_WITH_OFFSET_NOT_AVAILABLE;
+                answer.setErrorCode((isUnderstood ? Errors.OFFSET_NOT_AVAILABLE : Errors.LEADER_NOT_AVAILABLE).code());
+                return null;
+            }
             LOG.warn(
                     "{}-{}: looking up time {} failed: {}",
                     topic,

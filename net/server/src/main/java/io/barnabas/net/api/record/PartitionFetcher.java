@@ -32,6 +32,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 final class PartitionFetcher {
 
     private static final int FIRST_VERSION_WITH_LEADERS = 12;
+    private static final int FIRST_VERSION_WITH_OFFSET_NOT_AVAILABLE = 11;
     private static final long UNKNOWN = -1;
 
     private final Broker broker;
@@ -157,6 +158,32 @@ final class PartitionFetcher {
 
     /** @param atEnd the kind of result for a client that has all records */
     private CompletableFuture<PartitionResult> readLog(PartitionReplica replica, Read read, Kind atEnd) {
+        return replica.knowsHighWatermark()
+                ? readRecords(replica, read, atEnd)
+                : readRecords(replica, read, Kind.UNSETTLED)
+                        .thenApply(result -> withUnknownEnd(result, replica, read.key()));
+    }
+
+    /**
+     * Removes a high watermark that may be too low from a result. Records are still served, with the log end offset as an
+     * upper bound, so that no client takes them for the last ones. After them the client gets an error, but only when its fetch
+     * has waited as usual: the Java consumer retries at once.
+     */
+    private PartitionResult withUnknownEnd(PartitionResult result, PartitionReplica replica, Key key) {
+        if (result.kind() == Kind.UNSETTLED) {
+            Errors error = context.apiVersion() >= FIRST_VERSION_WITH_OFFSET_NOT_AVAILABLE
+                    ? Errors.OFFSET_NOT_AVAILABLE
+                    : Errors.NOT_LEADER_OR_FOLLOWER;
+            return new PartitionResult(bare(key).setErrorCode(error.code()), Kind.UNSETTLED, replica);
+        }
+        if (result.data().highWatermark() != UNKNOWN) {
+            long end = replica.offsets().logEndOffset();
+            result.data().setHighWatermark(end).setLastStableOffset(end);
+        }
+        return result;
+    }
+
+    private CompletableFuture<PartitionResult> readRecords(PartitionReplica replica, Read read, Kind atEnd) {
         Wanted wanted = read.wanted();
         if (wanted.lastFetchedEpoch() >= 0) {
             EpochEnd end = replica.endOf(wanted.lastFetchedEpoch());

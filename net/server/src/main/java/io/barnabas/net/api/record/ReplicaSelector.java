@@ -43,7 +43,7 @@ record ReplicaSelector(Broker broker, String rack, boolean anyReplica) {
 
     /** Returns the one of the {@link #nearFollowers} to which the leader sends the consumer; empty when it serves the fetch. */
     static Optional<Integer> preferredReadReplica(List<Integer> near, PartitionReplica leader, long offset) {
-        if (near.isEmpty()) {
+        if (near.isEmpty() || !leader.knowsHighWatermark()) {
             return Optional.empty();
         }
         PartitionReplica.Offsets log = leader.offsets();

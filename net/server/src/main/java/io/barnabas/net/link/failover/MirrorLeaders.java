@@ -88,7 +88,9 @@ public final class MirrorLeaders {
                         replica.topic(),
                         replica.partition(),
                         commit.epoch(),
-                        replica.offsets().highWatermark(),
+
+                        // The leader commits its whole log once enough replicas are back.
+                        replica.currentHighWatermark().orElse(replica.offsets().logEndOffset()),
                         !replica.isCopy(),
                         commit.reached().size() >= commit.required()));
     }

@@ -127,7 +127,7 @@ final class LinkFetch {
                 copy.topicId(),
                 copy.replica().partition(),
                 copy.leaderEpoch(),
-                copy.replica().offsets().highWatermark(),
+                copy.replica().currentHighWatermark().orElse(PartitionReport.UNKNOWN),
                 isMismatch ? PartitionReport.UNKNOWN : progress.sourceEnd(),
                 progress.lagMs(),
                 progress.contactAgeMs(),

@@ -101,7 +101,7 @@ public final class NodeLinkReports {
                 topicId,
                 replica.partition(),
                 replica.leadership().epoch(),
-                replica.offsets().highWatermark(),
+                replica.currentHighWatermark().orElse(UNKNOWN),
                 UNKNOWN,
                 UNKNOWN,
                 UNKNOWN,

@@ -530,6 +530,11 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
     }
 
     @Override
+    public boolean knowsHighWatermark() {
+        return true;
+    }
+
+    @Override
     public Optional<CommitStatus> commitStatus() {
         Leadership now = leadership();
         return now.local()
