@@ -20,7 +20,7 @@ import java.util.UUID;
  * @param members the replicas that vote and whose copies count, and the learners
  * @param firstLeader the node that leads a new partition without an election; empty once there was one
  * @param epoch every leader elected from now on has an epoch above this one
- * @param config the log's settings
+ * @param config the log's settings, with a {@code min.insync.replicas} that these replicas can meet
  * @param truncations the truncations of committed records that a replica may have missed
  */
 public record PartitionSpec(

@@ -224,17 +224,12 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
             running.log().configure(SegmentLogConfig.of(spec.config(), environment.unpacking()));
             running.happen(new Event.EpochKnown(spec.epoch()));
             running.happen(new Event.MembersChanged(spec.members(), spec.truncations()));
-            running.happen(new Event.MinInsyncReplicasChanged(minInsyncReplicas(spec)));
+            running.happen(new Event.MinInsyncReplicasChanged(spec.config().minInsyncReplicas()));
             if (neededRepair && leads()) {
                 // It was elected before, but begins to serve only now.
                 environment.elected().accept(this);
             }
         });
-    }
-
-    /** Returns how many copies a record needs: as in Kafka, no more than there are replicas. */
-    static int minInsyncReplicas(PartitionSpec spec) {
-        return Math.min(spec.config().minInsyncReplicas(), spec.peers().size());
     }
 
     /** The partition's nodes, the preferred leader first; empty before the metadata has told of the partition. */

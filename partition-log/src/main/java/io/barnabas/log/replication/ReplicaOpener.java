@@ -239,8 +239,8 @@ final class ReplicaOpener {
         Optional<ReplicaId> firstLeader = spec.firstLeader().isPresent()
                 ? spec.replicaOn(spec.firstLeader().getAsInt())
                 : Optional.empty();
-        ReplicaRules.Step created =
-                ReplicaRules.create(self, spec.members(), firstLeader, LocalReplica.minInsyncReplicas(spec));
+        ReplicaRules.Step created = ReplicaRules.create(
+                self, spec.members(), firstLeader, spec.config().minInsyncReplicas());
         PartitionProperties name = new PartitionProperties(spec.topic(), spec.partition());
         LogDirectories.FirstState first = new LogDirectories.FirstState(
                 StoredReplicaCodec.encode(self.incarnation(), created.state().stored()), RecoveryPoint.NOTHING);

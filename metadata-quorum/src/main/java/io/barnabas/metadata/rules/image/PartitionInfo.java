@@ -76,6 +76,24 @@ public record PartitionInfo(
                 .orElse(List.of());
     }
 
+    /**
+     * Returns {@code min.insync.replicas} as it applies here: at most the number of replicas. A replica that a reassignment
+     * adds counts only when it has been copied and votes. One that is down, or is being replaced, always counts.
+     */
+    public int minInsyncReplicas(int configured) {
+        return Math.min(configured, reassignment.map(this::countedReplicas).orElse(replicas.size()));
+    }
+
+    private int countedReplicas(Reassignment change) {
+        List<Integer> adding = adding();
+        int copied = (int) adding.stream()
+                .filter(PartitionMembers.nodes(members.current())::contains)
+                .count();
+        int before = change.original().size();
+        int after = change.target().size();
+        return copied == adding.size() ? after : Math.clamp(after, before, before + copied);
+    }
+
     /** Replicas that are being removed. */
     public List<Integer> removing() {
         return replicas.stream().filter(id -> !wanted().contains(id)).toList();

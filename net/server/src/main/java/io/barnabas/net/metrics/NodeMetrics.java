@@ -138,7 +138,8 @@ public final class NodeMetrics implements MultiCollector {
                                 partition,
                                 replica,
                                 view.partition(topic, partition).inSync(),
-                                minInSync.computeIfAbsent(topic.configs(), this::minInSync))));
+                                partition.minInsyncReplicas(
+                                        minInSync.computeIfAbsent(topic.configs(), this::minInSync)))));
             }
         }
         all.add(gauge(Metric.LEADER_COUNT, led.size()));

@@ -148,7 +148,10 @@ public record ReconcilePlan(List<Action> actions) {
                 return Optional.empty();
             }
             TopicInfo topic = image.topicOf(id).orElseThrow();
-            LogConfig config = configs.computeIfAbsent(topic.id(), _ -> resolve.apply(topic));
+            LogConfig ofTopic = configs.computeIfAbsent(topic.id(), _ -> resolve.apply(topic));
+            int minInsync = partition.minInsyncReplicas(ofTopic.minInsyncReplicas());
+            LogConfig config =
+                    minInsync == ofTopic.minInsyncReplicas() ? ofTopic : ofTopic.withMinInsyncReplicas(minInsync);
             int firstLeader = partition.members().firstLeader();
             return Optional.of(new PartitionSpec(
                     id,
