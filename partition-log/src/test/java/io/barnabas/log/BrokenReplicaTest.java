@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -266,6 +267,30 @@ class BrokenReplicaTest {
             }
             await().atMost(Duration.ofMinutes(3)).until(() -> leader.offsets().highWatermark() == 3);
             assertThat(Batches.readAll(leader)).containsExactly("0=a", "1=b", "2=c");
+        }
+    }
+
+    @Test
+    @Tag("cluster")
+    void aLeaderWhoseBackgroundSyncHangsResigns() throws Exception {
+        List<DiskFaults> disks = List.of(new DiskFaults(), new DiskFaults(), new DiskFaults());
+        try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.ASYNC, id -> disks.get(id - 1))) {
+            UUID group = hosts.create("t", LogConfig.DEFAULT);
+            PartitionReplica leader = hosts.leader(group);
+            append(leader, "a");
+            await().until(() -> Batches.readAll(leader).size() == 1);
+            int node = leader.leadership().leader();
+            Path disk = hosts.host(node).directoryOf(group).orElseThrow();
+            disks.get(node - 1).holdSyncs();
+            try {
+                append(leader, "b");
+                await().atMost(Duration.ofMinutes(1)).until(() -> hosts.leader(group) != leader);
+                append(hosts.leader(group), "c");
+                assertThat(hosts.host(node).isSlow(disk)).isTrue();
+            } finally {
+                disks.get(node - 1).releaseSyncs();
+            }
+            await().atMost(Duration.ofMinutes(1)).until(() -> !hosts.host(node).isSlow(disk));
         }
     }
 

@@ -35,6 +35,7 @@ public final class DiskWriter {
     private final DiskThreads threads;
     private final LogMetrics metrics;
     private final Runnable afterRound;
+    private final DiskDelays delays;
     private final Queue<DiskLog> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicLong roundTurns = new AtomicLong();
     private final AtomicLong syncTurns = new AtomicLong();
@@ -72,6 +73,16 @@ public final class DiskWriter {
         this.threads = threads;
         this.metrics = metrics;
         this.afterRound = afterRound;
+        this.delays = new DiskDelays(settings.flushMode());
+    }
+
+    public DiskDelays delays() {
+        return delays;
+    }
+
+    /** Updates the {@link #delays}. Called every {@link DiskDelays#SAMPLE_MS}. */
+    public void sampleDelays() {
+        delays.sample(isAwake.get() ? roundTurns.get() : DiskDelays.IDLE);
     }
 
     /** Takes a log that has something to write. A round begins only with {@link #wake}, so that it has all logs of a request. */

@@ -2,11 +2,13 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.journal.DiskDelays;
 import io.barnabas.log.journal.DiskThreads;
 import io.barnabas.log.journal.DiskWriter;
 import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.metrics.LogMetrics;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +38,8 @@ final class DiskWriters implements AutoCloseable {
     /** The journals from before the start that are still needed. No new one begins in their directories. */
     private final Map<LogDirectory, JournalRecovery> left = new ConcurrentHashMap<>();
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("log-checkpoint-timer").factory());
+    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
+            2, Thread.ofPlatform().daemon().name("log-disk-timer-", 0).factory());
 
     /** @param afterRound as for {@link DiskWriter} */
     DiskWriters(PartitionHostConfig config, LogDirectories directories, LogMetrics metrics, Runnable afterRound) {
@@ -94,6 +96,29 @@ final class DiskWriters implements AutoCloseable {
                 intervalMs,
                 intervalMs,
                 TimeUnit.MILLISECONDS);
+    }
+
+    /** Begins to watch for slow disks. {@code onHang} runs when one begins to hang. */
+    void watchDelays(Runnable onHang) {
+        timer.scheduleWithFixedDelay(
+                () -> writers.forEach((directory, writer) -> {
+                    boolean wasHung = writer.delays().isHung();
+                    writer.sampleDelays();
+                    if (!wasHung && writer.delays().isHung()) {
+                        onHang.run();
+                        LOG.warn("an fsync in {} has not returned for 10 s; check the disk", directory);
+                    }
+                }),
+                DiskDelays.SAMPLE_MS,
+                DiskDelays.SAMPLE_MS,
+                TimeUnit.MILLISECONDS);
+    }
+
+    /** See {@link PartitionHost#isSlow}. */
+    boolean isSlow(Path directory) {
+        return writers.entrySet().stream()
+                .anyMatch(writer -> writer.getKey().path().equals(directory)
+                        && writer.getValue().delays().isSlow());
     }
 
     private void releaseJournals() {

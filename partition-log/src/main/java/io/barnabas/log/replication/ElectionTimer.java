@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.FlushMode;
 import io.barnabas.log.replication.rules.DiskWatch;
 import io.barnabas.log.replication.rules.ElectionClock;
 import io.barnabas.log.replication.rules.Event;
@@ -47,7 +48,10 @@ final class ElectionTimer {
             driver.happen(new Event.LeaderLost());
         }
         // Before the metadata has told of the partition, the replica does not know how many copies a record needs.
-        boolean mayWin = !disk.standsStill() && !replica.preference().isEmpty() && hearsMajority();
+        boolean mayWin = !disk.standsStill()
+                && !yieldsToOtherDisks()
+                && !replica.preference().isEmpty()
+                && hearsMajority();
         if (candidacy.isDue(clock.at(nowNs), electionTimeoutNs, replica.preference(), this::mayStand)) {
             clock.step();
             boolean stands = mayWin && driver.members().isVoter(driver.state().self());
@@ -80,10 +84,26 @@ final class ElectionTimer {
     private void keepWriting(long nowNs) {
         ReplicaState state = driver.state();
         if (disk.standsStill(
-                state.log().syncedOffset(), state.highWatermark(), driver.log().queueTurns(), nowNs)) {
+                        state.log().syncedOffset(),
+                        state.highWatermark(),
+                        driver.log().queueTurns(),
+                        nowNs)
+                || yieldsToOtherDisks()) {
             LOG.warn("{}: resigning as leader because its disk does not respond", replica);
             driver.resignAtOnce();
         }
+    }
+
+    /**
+     * Whether an fsync hangs, and the other replicas can elect a leader without this one. With {@code log.flush=async} the
+     * offsets do not show that, because the page cache still takes records.
+     */
+    private boolean yieldsToOtherDisks() {
+        return environment.flushMode() == FlushMode.ASYNC
+                && driver.log().isDiskHung()
+                && driver.members()
+                        .isMajority(member -> member.node() != environment.nodeId()
+                                && environment.isAlive().test(member.node()));
     }
 
     private boolean hearsMajority() {

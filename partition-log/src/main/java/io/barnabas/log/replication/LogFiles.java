@@ -204,7 +204,12 @@ final class LogFiles {
 
     /** Syncs the segments, and returns the offset up to which they are durable. May run beside the other methods. */
     long sync() throws IOException {
-        return segments.flush(setting.metrics().segmentSync::record);
+        setting.disk().delays().syncBegins();
+        try {
+            return segments.flush(setting.metrics().segmentSync::record);
+        } finally {
+            setting.disk().delays().syncEnded();
+        }
     }
 
     /**

@@ -70,6 +70,11 @@ public interface PartitionHost extends AutoCloseable {
     /** The node's log directories, in the order of {@code log.dirs}. */
     List<LogDirectoryStatus> directories();
 
+    /** Whether the disk of a log directory hangs, or has held up writes for seconds of late. */
+    default boolean isSlow(Path directory) {
+        return false;
+    }
+
     /**
      * The log directory that holds a replica, online or not; empty when this node has no replica of the partition, or when
      * the directory is no longer among {@code log.dirs}.

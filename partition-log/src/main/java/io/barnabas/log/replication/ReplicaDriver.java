@@ -390,7 +390,7 @@ final class ReplicaDriver {
     }
 
     /** Asks for a tick. The time since the last one does not count against the leader: nothing was outstanding. */
-    private void wantTick() {
+    void wantTick() {
         if (!isTickDue) {
             isTickDue = true;
             ticker.add(this);

@@ -178,6 +178,7 @@ public final class ReplicaHost implements PartitionHost {
             directories.setAsideStrays();
             host.openAll();
             host.disks.start();
+            host.disks.watchDelays(() -> host.replicas.values().forEach(idle -> idle.inLine(ReplicaDriver::wantTick)));
             host.neighbours.start();
             host.chores.start();
             host.space.start();
@@ -464,6 +465,11 @@ public final class ReplicaHost implements PartitionHost {
     @Override
     public List<LogDirectoryStatus> directories() {
         return directories.status();
+    }
+
+    @Override
+    public boolean isSlow(Path directory) {
+        return disks.isSlow(directory);
     }
 
     @Override

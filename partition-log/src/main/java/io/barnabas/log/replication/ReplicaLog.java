@@ -333,6 +333,11 @@ final class ReplicaLog implements Closeable {
         submit().wake();
     }
 
+    /** Whether an fsync of any log on this disk hangs. */
+    boolean isDiskHung() {
+        return setting.disk().delays().isHung();
+    }
+
     /** As {@link LogWriter#queueTurns}. */
     long queueTurns() {
         return writer.queueTurns();

@@ -32,7 +32,8 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
  * <pre>
  *   of a replica, tag 10050    on a leader: its epoch, the voters that a record needs, 1 if commits are stalled, and the
  *                              nodes of the voters that it reaches (8 each, big-endian)
- *   of a directory, tag 10050  the stage of its volume, and the free space at which a full one takes records again (8 each)
+ *   of a directory, tag 10050  the stage of its volume, the free space at which a full one takes records again, and 1 if
+ *                              the disk is slow, which earlier releases omit (8 each)
  *   of the response, tag 10050 the replicas that have stopped and are in no log directory, a line "TOPIC PARTITION REASON"
  *                              for each, UTF-8. A response without this field is from a release that marks no leaders
  * </pre>
@@ -44,11 +45,12 @@ public final class NodeReports {
 
     private NodeReports() {}
 
-    /** Adds the stage of a log directory's volume. */
-    public static void addSpace(DescribeLogDirsResult described, LogDirectoryStatus directory, int version) {
+    /** Adds the stage of a log directory's volume, and whether its disk is slow. */
+    public static void addDisk(
+            DescribeLogDirsResult described, LogDirectoryStatus directory, boolean isSlow, int version) {
         if (version >= ReplicaCondition.FIRST_VERSION) {
             new TaggedFields(described.unknownTaggedFields())
-                    .add(TAG, directory.stage().ordinal(), directory.limits().resumeBytes());
+                    .add(TAG, directory.stage().ordinal(), directory.limits().resumeBytes(), isSlow ? 1 : 0);
         }
     }
 
@@ -56,14 +58,16 @@ public final class NodeReports {
         Optional<LongBuffer> space = new TaggedFields(directory.unknownTaggedFields()).numbers(TAG, 2);
         SpaceStage[] stages = SpaceStage.values();
         return Disk.of(
-                directory.logDir(),
-                directory.errorCode() != 0,
-                directory.totalBytes(),
-                directory.usableBytes(),
-                stages[
-                        space.map(numbers -> Math.clamp(numbers.get(0), 0, stages.length - 1))
-                                .orElse(0)],
-                space.map(numbers -> numbers.get(1)).orElse(0L));
+                        directory.logDir(),
+                        directory.errorCode() != 0,
+                        directory.totalBytes(),
+                        directory.usableBytes(),
+                        stages[
+                                space.map(numbers -> Math.clamp(numbers.get(0), 0, stages.length - 1))
+                                        .orElse(0)],
+                        space.map(numbers -> numbers.get(1)).orElse(0L))
+                .withSlow(space.filter(numbers -> numbers.limit() > 2 && numbers.get(2) != 0)
+                        .isPresent());
     }
 
     /** Marks a replica as the leader if it is. The description must have all its other fields already. */

@@ -3,14 +3,19 @@ package io.barnabas.net.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.net.health.rules.Cause;
 import io.barnabas.net.health.rules.ClusterLayout;
+import io.barnabas.net.health.rules.Finding;
 import io.barnabas.net.health.rules.HealthRule;
 import io.barnabas.net.health.rules.PartitionHealth;
+import io.barnabas.net.health.rules.Severity;
 import io.barnabas.net.health.rules.Verdict;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -98,5 +103,16 @@ class SurveyTest {
     @Test
     void halfAnAnswerIsNoAnswer() throws Exception {
         assertThat(verdict(logDirs(), false).partitions()).isEqualTo(new Verdict.Partitions(2, 0, 0, 0, 2));
+    }
+
+    @Test
+    void aSlowDiskIsAFinding() throws Exception {
+        DescribeLogDirsResponseData logDirs = logDirs();
+        var directory = new LogDirectoryStatus(Path.of("/data"), Optional.empty(), -1, -1);
+        NodeReports.addDisk(logDirs.results().getFirst(), directory, true, 4);
+
+        assertThat(verdict(logDirs, true).findings())
+                .extracting(Finding::kind, Finding::severity)
+                .contains(tuple(Finding.Kind.DISK_SLOW, Severity.DEGRADED));
     }
 }

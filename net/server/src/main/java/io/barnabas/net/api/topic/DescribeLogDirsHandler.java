@@ -62,7 +62,7 @@ public final class DescribeLogDirsHandler
                     .setLogDir(directory.path().toString())
                     .setTotalBytes(directory.totalBytes())
                     .setUsableBytes(directory.usableBytes());
-            NodeReports.addSpace(result, directory, context.apiVersion());
+            NodeReports.addDisk(result, directory, broker.partitions().isSlow(directory.path()), context.apiVersion());
             results.put(directory.path(), result);
         }
         Predicate<PartitionReplica> wanted = wanted(request);

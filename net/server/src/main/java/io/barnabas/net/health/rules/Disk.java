@@ -10,9 +10,16 @@ import io.barnabas.log.rules.SpaceStage;
  * @param totalBytes the size of the volume; negative when it is not known
  * @param stage the stage that the node has decided
  * @param resumeBytes the free space at which a full volume takes records again; 0 when the node keeps no reserve
+ * @param isSlow whether it hangs, or has held up writes for seconds of late
  */
 public record Disk(
-        String path, boolean isOffline, long totalBytes, long usableBytes, SpaceStage stage, long resumeBytes) {
+        String path,
+        boolean isOffline,
+        long totalBytes,
+        long usableBytes,
+        SpaceStage stage,
+        long resumeBytes,
+        boolean isSlow) {
 
     /** A write fails before the last byte is used, and frees what it has written. A busy node fills this much at once. */
     private static final long LAST_BYTES = 32 << 20;
@@ -27,15 +34,20 @@ public record Disk(
                 totalBytes,
                 usableBytes,
                 hasNoSpace(totalBytes, usableBytes) ? SpaceStage.EXHAUSTED : SpaceStage.AMPLE,
-                0);
+                0,
+                false);
     }
 
     /** Returns a disk as its node reports it. */
     public static Disk of(
             String path, boolean isOffline, long totalBytes, long usableBytes, SpaceStage stage, long resumeBytes) {
         return resumeBytes > 0
-                ? new Disk(path, isOffline, totalBytes, usableBytes, stage, resumeBytes)
+                ? new Disk(path, isOffline, totalBytes, usableBytes, stage, resumeBytes, false)
                 : new Disk(path, isOffline, totalBytes, usableBytes);
+    }
+
+    public Disk withSlow(boolean slow) {
+        return new Disk(path, isOffline, totalBytes, usableBytes, stage, resumeBytes, slow);
     }
 
     private static boolean hasNoSpace(long totalBytes, long usableBytes) {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** The findings about log directories: one for each that is offline, nearly full, full, or has been full. */
+/** The findings about log directories: one for each that is offline, slow, nearly full, full, or has been full. */
 final class DiskFindings {
 
     private static final int MOST_TOPICS_NAMED = 3;
@@ -49,6 +49,14 @@ final class DiskFindings {
                     Kind.DIRECTORY_OFFLINE,
                     "The log directory " + disk.path() + " of node " + node + " is offline.",
                     "Check the node's log for the cause. Mount or repair the disk, then restart the node",
+                    List.of(node),
+                    List.of()));
+        } else if (disk.isSlow()) {
+            findings.add(new Finding(
+                    Severity.DEGRADED,
+                    Kind.DISK_SLOW,
+                    "The disk of " + disk.path() + " on node " + node + " is slow or hangs, which can stall producers.",
+                    "Check the disk's load and the kernel's log. If the disk is failing, stop the node",
                     List.of(node),
                     List.of()));
         }

@@ -23,6 +23,7 @@ public record Finding(
         NODE_SILENT,
         DISK_FULL,
         DISK_NEARLY_FULL,
+        DISK_SLOW,
         DIRECTORY_OFFLINE,
         REPLICA_STOPPED,
         UNDER_REPLICATED,
