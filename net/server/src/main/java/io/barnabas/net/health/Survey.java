@@ -95,16 +95,18 @@ public final class Survey {
     }
 
     private Optional<Answer> read(ClusterLayout layout, int node, DescribeLogDirsResponseData response) {
+        boolean isDenied = response.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code();
+        if (!isDenied && response.results().isEmpty()) {
+            // Every node has a log directory, so the request has failed.
+            return Optional.empty();
+        }
         if (NodeReports.marksLeaders(response)) {
             return Optional.of(new Answer(response, NodeReports.read(response, Map.of())));
         }
         return await(transport.ask(node, LIST_OFFSETS_VERSION, endOffsets(layout, node)))
                 .map(ListOffsetsResponseData.class::cast)
                 .map(offsets -> new Answer(
-                        response,
-                        response.errorCode() == Errors.CLUSTER_AUTHORIZATION_FAILED.code()
-                                ? fromOffsetsAlone(offsets)
-                                : NodeReports.read(response, leaders(offsets))));
+                        response, isDenied ? fromOffsetsAlone(offsets) : NodeReports.read(response, leaders(offsets))));
     }
 
     private static ListOffsetsRequestData endOffsets(ClusterLayout layout, int node) {

@@ -115,4 +115,11 @@ class SurveyTest {
                 .extracting(Finding::kind, Finding::severity)
                 .contains(tuple(Finding.Kind.DISK_SLOW, Severity.DEGRADED));
     }
+
+    @Test
+    void anErrorIsNoReport() throws Exception {
+        var failed = new DescribeLogDirsResponseData().setErrorCode(Errors.UNKNOWN_SERVER_ERROR.code());
+
+        assertThat(verdict(failed, true).nodes()).isEqualTo(new Verdict.Nodes(1, 0, 0, 1));
+    }
 }

@@ -87,7 +87,9 @@ final class PartitionRule {
                 cause,
                 leaderNode(),
                 inSync,
-                cause == Cause.NONE && inSync.size() < partition.replicationFactor(),
+                cause == Cause.NONE
+                        && (inSync.size() < partition.replicationFactor()
+                                || count(replica -> replica.state() == NOT_OPEN) > 0),
                 List.copyOf(replicas));
     }
 
@@ -100,8 +102,10 @@ final class PartitionRule {
             case NO_LEADER -> true;
             case NONE, MIN_INSYNC_REPLICAS ->
                 replicas.stream()
-                        .anyMatch(replica -> partition.inSync().contains(replica.node())
-                                && (replica.state() == NOT_OPEN || replica.state() == WORKING && !isReached(replica)));
+                        .anyMatch(replica -> replica.state() == NOT_OPEN
+                                || partition.inSync().contains(replica.node())
+                                        && replica.state() == WORKING
+                                        && !isReached(replica));
             // The nodes take back a change of members that waits for lost replicas, and the others may then be enough.
             case NODES_DOWN, DISK_FULL, REPLICAS_STOPPED, REPLICAS_LOST ->
                 partition.next().isPresent();

@@ -217,4 +217,15 @@ class PartitionRuleTest {
         }
         return drawn;
     }
+
+    @Test
+    void theTargetOfAMoveIsNotHealthyWithoutAReport() {
+        scene.topic("t", 1, 2);
+        Observation seen = scene.observe();
+        var moving = new ClusterLayout.Partition(0, List.of(1, 3, 2), 2, 2, Set.of(1, 2), List.of(1, 2), 0);
+        PartitionRule rule = new PartitionRule(seen.layout().topics().getFirst(), moving, Set.of(), seen.reports());
+
+        assertThat(rule.isInTransition()).isTrue();
+        assertThat(rule.health().underReplicated()).isTrue();
+    }
 }
