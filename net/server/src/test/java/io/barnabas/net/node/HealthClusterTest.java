@@ -34,8 +34,11 @@ class HealthClusterTest {
 
     @Test
     void theVerdictFollowsWhatReplicasDo() throws Exception {
-        try (LocalNodes nodes =
-                        new LocalNodes(directory, 3, 1, Map.of("http.listener", "127.0.0.1:" + LocalNodes.PORT));
+        try (LocalNodes nodes = new LocalNodes(
+                        directory,
+                        3,
+                        1,
+                        Map.of("balance.mode", "off", "http.listener", "127.0.0.1:" + LocalNodes.PORT));
                 HttpClient http = HttpClient.newHttpClient()) {
             nodes.startAll();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
