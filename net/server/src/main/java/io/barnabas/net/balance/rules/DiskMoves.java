@@ -113,7 +113,10 @@ final class DiskMoves {
             if (partition != null
                     && partition.reason == null
                     && partition.isOn(host)
-                    && partition.allows(reason == Reason.DISK_FULL ? Freedom.FITTED : Freedom.FREE)
+                    && !replica.hasFailed()
+                    && (reason == Reason.DISK_FULL
+                            ? layout.mayLeaveFullDisk(partition, host)
+                            : partition.allows(Freedom.FREE))
                     && taken.add(partition)) {
                 List<Integer> replicas = partition.info.replicas();
                 Move move = new Move(

@@ -105,7 +105,7 @@ final class Layout {
             Host[] on = new Host[wanted.size()];
             Arrays.setAll(on, i -> host(wanted.get(i)));
             Placed partition = new Placed(PartitionIds.of(topic.id(), info.partition()), topic, info, spread, on);
-            partition.freedom = isHeld ? Freedom.HELD : Freedom.FREE;
+            restrict(partition, isHeld ? Freedom.HELD : Freedom.FREE);
             partitions.add(partition);
         }
     }
@@ -166,6 +166,7 @@ final class Layout {
     private static void restrict(@Nullable Placed partition, Freedom freedom) {
         if (partition != null && partition.allows(freedom)) {
             partition.freedom = freedom;
+            partition.isHeld |= freedom == Freedom.HELD;
         }
     }
 
@@ -199,6 +200,14 @@ final class Layout {
     /** Whether a node is live, and its replica of a partition has not failed. */
     boolean works(Placed partition, Host host) {
         return isLive[host.index] && (failed.isEmpty() || !failed.contains(new Failed(partition.id, host.id)));
+    }
+
+    /** Whether a replica may move off a full disk. One that is out of sync may, since it cannot catch up there. */
+    boolean mayLeaveFullDisk(Placed partition, Host host) {
+        return partition.allows(Freedom.FITTED)
+                || partition.freedom == Freedom.DEGRADED
+                        && !partition.isHeld
+                        && !partition.info.members().voters().contains(host.id);
     }
 
     /**

@@ -48,6 +48,9 @@ final class Placed {
     Host[] hosts;
 
     Freedom freedom = Freedom.FREE;
+    /** Whether an operator has placed it, which a stricter {@link #freedom} hides. */
+    boolean isHeld;
+
     long bytes;
     long bytesIn;
     long bytesOut;

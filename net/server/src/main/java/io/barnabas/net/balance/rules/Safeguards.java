@@ -39,7 +39,7 @@ final class Safeguards {
                 .toList();
         boolean isAnyMovable = false;
         for (Placed partition : largestFirst) {
-            if (host.percentAfterwards() > aim && partition.isOn(host) && partition.allows(Freedom.FITTED)) {
+            if (host.percentAfterwards() > aim && partition.isOn(host) && layout.mayLeaveFullDisk(partition, host)) {
                 isAnyMovable = true;
                 Host to = destinations.choose(partition, host, aim);
                 if (to != null && partition.keepsRacks(host, to)) {
@@ -58,7 +58,7 @@ final class Safeguards {
                                             + Words.size(Math.round(host.load(Measure.BYTES)))
                                             + "). Add a node or a disk, or delete records"
                                     : "its partitions were placed manually, are moving, or have replicas"
-                                            + " out of sync"));
+                                            + " out of sync on other nodes"));
         }
     }
 
