@@ -237,7 +237,7 @@ class GoldenMetadataTest {
                         new MetadataCommand.SetReplicationFactors(Map.of(ID, 3)),
                         new MetadataCommand.StartMoves(
                                 List.of(new MetadataCommand.PlannedMove(move(Move.Reason.HEAL), 7))),
-                        new MetadataCommand.EndMoves(9, List.of(ID), List.of(new UUID(1, 2)), 4),
+                        new MetadataCommand.EndMoves(9, List.of(ID), List.of(new UUID(1, 2)), 4, List.of()),
                         new MetadataCommand.RequestBalance(9, true),
                         new MetadataCommand.EndBalanceRun(2),
                         CREATE_LINK,
@@ -290,6 +290,10 @@ class GoldenMetadataTest {
         commands.put("InitCluster.AtLevel", new MetadataCommand.InitClusterAtLevel("cluster", 2));
         commands.put(
                 "RecoverPartition.CanHaveFailed", new MetadataCommand.RecoverPartition(ID, 1, 2, Map.of(3, 7L), true));
+        commands.put(
+                "EndMoves.Redirected",
+                new MetadataCommand.EndMoves(
+                        9, List.of(), List.of(), 4, List.of(new MetadataCommand.NewTarget(ID, 7, List.of(1, 2)))));
         return commands;
     }
 

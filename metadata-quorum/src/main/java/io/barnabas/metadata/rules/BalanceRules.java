@@ -152,7 +152,27 @@ final class BalanceRules {
         for (UUID id : command.abandoned()) {
             next = abandoned(next, id, command.nowMs(), index);
         }
+        if (image.has(FeatureLevels.Feature.PARTIAL_MOVES)) {
+            for (MetadataCommand.NewTarget target : command.redirected()) {
+                next = redirected(next, target, index);
+            }
+        }
         return withOpenFactors(forgotten(next, command), next.balance().replicationFactors());
+    }
+
+    /** Whether a partition has a move under way that the balancer has begun. */
+    static boolean isMoving(MetadataImage image, UUID partitionId) {
+        Move move = image.balance().moves().get(partitionId);
+        return move != null && move.isUnderWay() && move.reason() != Move.Reason.MANUAL;
+    }
+
+    private static MetadataImage redirected(MetadataImage image, MetadataCommand.NewTarget target, long index) {
+        UUID id = target.partitionId();
+        return image.partitionOf(id)
+                .filter(partition -> isMoving(image, id) && partition.members().generation() == target.generation())
+                .flatMap(PartitionInfo::reassignment)
+                .map(change -> headed(image, id, change.original(), target.replicas(), true, index))
+                .orElse(image);
     }
 
     /** Takes back a move of the balancer. One that an operator has begun meanwhile goes on. */

@@ -363,13 +363,26 @@ public sealed interface MetadataCommand {
      * @param finished the ids of partitions that do not move any more
      * @param abandoned the ids of partitions that go back to the replicas which they had before the balancer moved them
      * @param forgetBeforeMs moves that have ended before this time no longer keep their partitions in place
+     * @param redirected the moves that continue in part; they count as cancelled when that part has finished
      */
     @Tag(52)
     record EndMoves(
             @Tag(1) long nowMs,
             @Tag(2) List<UUID> finished,
             @Tag(3) List<UUID> abandoned,
-            @Tag(4) long forgetBeforeMs) implements Balancing {}
+            @Tag(4) long forgetBeforeMs,
+            @Tag(5) List<NewTarget> redirected)
+            implements Balancing {}
+
+    /**
+     * Other target replicas for a move of the balancer; see {@link Redundancy}.
+     *
+     * @param generation {@link PartitionMembers#generation} of the members that the decision is based on
+     */
+    record NewTarget(
+            @Tag(1) UUID partitionId,
+            @Tag(2) long generation,
+            @Tag(3) List<Integer> replicas) {}
 
     /** Asks the balancer to pursue all goals once, whatever its mode, or withdraws that request. */
     @Tag(53)

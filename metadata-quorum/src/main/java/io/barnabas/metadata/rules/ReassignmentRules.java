@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules;
 
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.ReplicaName;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 
 /**
  * Applies the commands that change a partition's replicas (KIP-455). The image names the target replicas; the
@@ -63,7 +65,14 @@ final class ReassignmentRules {
             return new Outcome.Refused(
                     Refusal.INVALID_REPLICA_ASSIGNMENT, "the nodes that hosted the partition have left the cluster");
         }
-        return movedByHand(image, command.topicId(), heading(partition, original, original, index), partition.wanted());
+        List<Integer> target = original;
+        if (image.has(FeatureLevels.Feature.PARTIAL_MOVES)
+                && BalanceRules.isMoving(image, PartitionIds.of(command.topicId(), command.partition()))) {
+            Set<Integer> inSync =
+                    partition.members().voters().stream().filter(image::isLive).collect(Collectors.toSet());
+            target = new Redundancy(image, partition, inSync).safeTarget(original, Set.of());
+        }
+        return movedByHand(image, command.topicId(), heading(partition, target, target, index), partition.wanted());
     }
 
     /** Leaves out nodes that were unregistered, as a lost one may be while its replica is rebuilt elsewhere. */
@@ -125,7 +134,7 @@ final class ReassignmentRules {
     }
 
     /**
-     * @param keepsStale whether replicas that are no members stay until the move has ended too. If the members are lost
+     * @param keepsStale whether original replicas that are no members stay until the move has ended too. If the members are lost
      *     meanwhile, such a replica may be the best that is left
      */
     static PartitionInfo heading(
@@ -140,7 +149,7 @@ final class ReassignmentRules {
         deciding.addAll(PartitionMembers.nodes(members.next()));
         List<Integer> replicas = new ArrayList<>(target);
         partition.replicas().stream()
-                .filter(id -> !wanted.contains(id) && (keepsStale || deciding.contains(id)))
+                .filter(id -> !wanted.contains(id) && (keepsStale && original.contains(id) || deciding.contains(id)))
                 .forEach(replicas::add);
         return MembershipRules.settled(
                 partition
@@ -149,7 +158,7 @@ final class ReassignmentRules {
                 index);
     }
 
-    private static List<Integer> original(PartitionInfo partition) {
+    static List<Integer> original(PartitionInfo partition) {
         return partition
                 .reassignment()
                 .map(PartitionInfo.Reassignment::original)

@@ -97,7 +97,11 @@ public final class RandomCommands {
             case 34, 35 -> startMove(image);
             case 36 ->
                 new MetadataCommand.EndMoves(
-                        random.nextInt(1, 100), movingPartitions(image), movingPartitions(image), random.nextInt(50));
+                        random.nextInt(1, 100),
+                        movingPartitions(image),
+                        movingPartitions(image),
+                        random.nextInt(50),
+                        List.of());
             case 37 -> new MetadataCommand.RequestBalance(random.nextInt(100), random.nextBoolean());
             case 38 -> new MetadataCommand.EndBalanceRun(random.nextInt(2));
             case 39, 40, 41 -> new RandomLinkCommands(random).next(image);

@@ -67,7 +67,9 @@ public final class FeatureLevels {
         /** A registration gives a lost member back to its partition, which earlier releases would replace. */
         RETURNING_DISKS(9, "replicas that resume when a missing disk returns"),
         /** Producer snapshots have each producer's last batches under former leaders. */
-        FORMER_BATCHES(9, "detection of duplicates across a leader change followed by a restart");
+        FORMER_BATCHES(9, "detection of duplicates across a leader change followed by a restart"),
+        /** A move of the balancer can change its target, where earlier releases can only revert all of it. */
+        PARTIAL_MOVES(9, "moves that continue when one of their new replicas fails");
 
         private final int level;
         private final String words;

@@ -8,6 +8,7 @@ import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.segment.VolumeSize;
 import io.barnabas.metadata.rules.codec.RecordCodec;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.balance.rules.NodeLoad;
 import io.barnabas.net.client.ReplicaCondition;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
@@ -118,9 +120,11 @@ public final class Loads {
             }
         }
         List<NodeLoad.Replica> replicas = new ArrayList<>();
+        Map<UUID, Move> moves = broker.quorum().image().balance().moves();
         for (PartitionReplica replica : host.replicas()) {
             ReplicaStatus status = replica.status();
-            if (status.sizeInBytes() > 0 || status.failure().isPresent()) {
+            Move move = moves.get(replica.partitionId());
+            if (status.sizeInBytes() > 0 || status.failure().isPresent() || move != null && move.isUnderWay()) {
                 replicas.add(new NodeLoad.Replica(
                         replica.partitionId(),
                         host.directoryOf(replica.partitionId())

@@ -30,9 +30,18 @@ final class MovingReplicas {
         });
     }
 
-    /** Returns a replica; empty when it has no records, or its node has not reported. */
+    /** Returns a replica; empty when its node has not reported it. */
     Optional<NodeLoad.Replica> on(int node, UUID partitionId) {
         return Optional.ofNullable(replicas.getOrDefault(partitionId, Map.of()).get(node));
+    }
+
+    /** Whether a node is live, and has sent a report with a working disk and without a failure of this replica. */
+    boolean isHealthy(int node, UUID partitionId) {
+        NodeLoad load = picture.loads().get(node);
+        return picture.image().isLive(node)
+                && load != null
+                && !load.volumes().isEmpty()
+                && on(node, partitionId).filter(NodeLoad.Replica::hasFailed).isEmpty();
     }
 
     Optional<NodeLoad.Volume> volumeOf(int node, NodeLoad.Replica replica) {

@@ -8,7 +8,7 @@ import java.util.UUID;
  * The figures that one node reports to the balancer. Empty and idle partitions are left out, so that they cost nothing.
  *
  * @param volumes the volumes of the log directories that are online
- * @param replicas the replicas that have records or have failed
+ * @param replicas the replicas that have records, have failed or are moving
  * @param traffic the partitions that clients have lately used on this node
  * @param copies the replicas that are being copied to another log directory
  * @param catchUpBytesPerSecond {@code replica.catchup.bytes.per.second}; 0 for no limit

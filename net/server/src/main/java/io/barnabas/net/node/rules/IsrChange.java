@@ -44,7 +44,7 @@ public sealed interface IsrChange {
             return new Rest();
         }
         IntPredicate keepsUp = node -> isLive.test(node) && led.keepsUp(node);
-        Set<Integer> wanted = wanted(partition, self, keepsUp, isGivenUp);
+        Set<Integer> wanted = wanted(partition, self, isLive, keepsUp, isGivenUp);
         if (!members.next().isEmpty()) {
             if (led.changeCanEnd()) {
                 return new Change(Kind.END, List.of());
@@ -84,7 +84,7 @@ public sealed interface IsrChange {
     }
 
     private static Set<Integer> wanted(
-            PartitionInfo partition, int self, IntPredicate keepsUp, IntPredicate isGivenUp) {
+            PartitionInfo partition, int self, IntPredicate isLive, IntPredicate keepsUp, IntPredicate isGivenUp) {
         Set<Integer> voters = partition.members().voters();
         Set<Integer> wanted = new TreeSet<>();
         for (int node : partition.wanted()) {
@@ -93,7 +93,9 @@ public sealed interface IsrChange {
                 wanted.add(node);
             }
         }
-        boolean othersHaveAll = !wanted.isEmpty() && wanted.containsAll(partition.adding());
+        // A new replica whose node is down stays a member for a while, but replaces no other.
+        boolean othersHaveAll = !wanted.isEmpty()
+                && partition.adding().stream().allMatch(node -> wanted.contains(node) && isLive.test(node));
         if (!othersHaveAll) {
             voters.stream()
                     .filter(node -> !partition.wanted().contains(node))

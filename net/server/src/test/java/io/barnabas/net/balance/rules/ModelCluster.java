@@ -141,10 +141,11 @@ final class ModelCluster {
         Map<Integer, List<NodeLoad.Traffic>> traffic = new HashMap<>();
         forEachPartition((id, partition) -> {
             Figures of = figures.getOrDefault(id, Figures.NONE);
-            partition.replicas().stream()
-                    .filter(node -> !partition.adding().contains(node))
+            partition
+                    .replicas()
                     .forEach(node -> replicas.computeIfAbsent(node, _ -> new ArrayList<>())
-                            .add(new NodeLoad.Replica(id, 0, of.bytes(), false)));
+                            .add(new NodeLoad.Replica(
+                                    id, 0, partition.adding().contains(node) ? 0 : of.bytes(), false)));
             traffic.computeIfAbsent(partition.leader(), _ -> new ArrayList<>())
                     .add(new NodeLoad.Traffic(id, of.in(), of.out()));
         });
