@@ -1,5 +1,6 @@
 package io.barnabas.net.balance;
 
+import io.barnabas.metadata.MetadataUnavailableException;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -68,8 +69,14 @@ final class Rounds {
         return status.voters().stream().map(QuorumStatus.Member::nodeId).collect(Collectors.toSet());
     }
 
-    private Set<Integer> voters() {
-        return votersOf(broker.quorum().status());
+    /** Fails if the voters are unknown, since a node that is reported without a vote may be switched off. */
+    private Set<Integer> voters() throws ExecutionException {
+        Set<Integer> voters = votersOf(broker.quorum().status());
+        if (voters.isEmpty()) {
+            throw new ExecutionException(
+                    new MetadataUnavailableException("the voters of the metadata quorum are unknown", null));
+        }
+        return voters;
     }
 
     private Picture survey() {
@@ -175,7 +182,7 @@ final class Rounds {
     }
 
     /** Returns what would move if an operator asked for all goals now. */
-    BalanceReport plan() {
+    BalanceReport plan() throws ExecutionException {
         Picture present = survey();
         Picture asked = present.with(present.image(), true);
         return Reporter.report(asked, Planner.plan(asked), voters(), LISTED_IN_PLAN);
