@@ -54,6 +54,7 @@ final class MetadataStateMachine extends BaseStateMachine {
     private final Path directory;
 
     private final Path groupsDirectory;
+    private final SegmentNames segmentNames;
     private final Events events;
     /** Replaced each time that this node's Raft division is opened. */
     private volatile LifeCycle lifeCycle = new LifeCycle("metadata");
@@ -83,6 +84,7 @@ final class MetadataStateMachine extends BaseStateMachine {
         this.storageDirectory = storageDirectory;
         this.directory = RaftFiles.directory(storageDirectory);
         this.groupsDirectory = directory.resolve(GROUPS);
+        this.segmentNames = new SegmentNames(directory.resolve("current"));
         this.events = events;
     }
 
@@ -104,6 +106,17 @@ final class MetadataStateMachine extends BaseStateMachine {
             storage.init(raftStorage);
             load();
         });
+    }
+
+    /** Called by the thread that writes the log, before it syncs and acknowledges entries. */
+    @Override
+    public CompletableFuture<Void> flush(long logIndex) {
+        try {
+            segmentNames.sync();
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     /** Syncs a received snapshot; called by Ratis before it puts the snapshot into effect. */

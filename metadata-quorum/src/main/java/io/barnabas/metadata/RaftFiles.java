@@ -119,7 +119,31 @@ final class RaftFiles {
                     null);
         }
         checkConfiguration(current.resolve("raft-meta.conf"), Math.max(snapshot, next - 1));
+        finishRolls(segments, next);
         DurableFiles.force(current);
+    }
+
+    /**
+     * Leaves only the last segment open, as Ratis requires. A power loss may keep a new segment, with or without its content,
+     * and lose the rename that closed the previous one.
+     *
+     * @param segments checked to follow each other without a gap
+     * @param next the index after the last entry
+     */
+    private void finishRolls(List<Segment> segments, long next) throws IOException {
+        for (int i = 1; i < segments.size(); i++) {
+            Segment previous = segments.get(i - 1);
+            if (previous.last().isEmpty()) {
+                Files.move(
+                        previous.file(),
+                        current.resolve("log_" + previous.first() + "-"
+                                + (segments.get(i).first() - 1)));
+            }
+        }
+        Path successor = current.resolve("log_inprogress_" + next);
+        if (Files.exists(successor) && Files.size(successor) == 0) {
+            Files.delete(successor);
+        }
     }
 
     /**
