@@ -39,6 +39,9 @@ import org.slf4j.LoggerFactory;
  * <p>The node asks the configured voters, the {@link KnownPeers}, and the voters that their answers name. So it finds the
  * leader when the configured voters are out of date, and the node that began a cluster alone does not begin another.
  *
+ * <p>A node that was formatted to join never founds a cluster. It votes in a new one only after another voter has founded it,
+ * which is how the nodes with join tokens complete a new secure cluster.
+ *
  * <p>Once the change that takes the node's vote is committed, a majority of the other voters knows of it, and the old
  * voters can no longer form a majority with this node's help.
  */
@@ -191,10 +194,14 @@ final class Admission {
             }
         });
         State known = mark.read();
-        if (config.isVoter()
+        boolean looksNew = config.isVoter()
                 && known == State.UNKNOWN
                 && obstacle.isEmpty()
-                && seenEmpty.containsAll(answers.keySet())) {
+                && seenEmpty.containsAll(answers.keySet());
+        if (looksNew && config.peers().isFormattedToJoin() && !answers.containsValue(new Answer.Empty(true))) {
+            obstacle = Optional.of("This node was formatted with --join, so it does not create a cluster. Start the"
+                    + " other nodes, or list a running voter in quorum.voters");
+        } else if (looksNew) {
             LOG.info("no voter has any metadata: node {} becomes a voter of a new cluster", config.nodeId());
             if (config.isOnlyVoter()) {
                 config.peers().beforeFounding();

@@ -26,6 +26,11 @@ public interface KnownPeers {
     /** Returns why the only configured voter must not found a cluster now; empty when nothing speaks against it. */
     Optional<String> obstacleToFounding();
 
+    /** Whether this node's directory was formatted to join a cluster that another node founds or has founded. */
+    default boolean isFormattedToJoin() {
+        return false;
+    }
+
     /** Notes durably that the only configured voter is about to found a cluster. */
     default void beforeFounding() throws IOException {}
 }

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.proto.RaftProtos.LogInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.GroupInfoReply;
 import org.apache.ratis.protocol.GroupInfoRequest;
 import org.apache.ratis.protocol.GroupListReply;
@@ -43,8 +44,12 @@ final class VoterPolls {
         /** No answer: the node does not run, cannot be reached, or refuses this node. */
         record Silent(String reason) implements Answer {}
 
-        /** The node runs and holds no entry. */
-        record Empty() implements Answer {}
+        /**
+         * The node runs and holds no entry.
+         *
+         * @param isFounding whether it has begun to vote in a new cluster
+         */
+        record Empty(boolean isFounding) implements Answer {}
 
         /** The node holds a part of the log. */
         record Holds(GroupInfoReply info) implements Answer {
@@ -86,13 +91,15 @@ final class VoterPolls {
                     .sendRequest(new GroupListRequest(
                             client.getId(), id, RatisMetadataQuorum.GROUP_ID, callIds.getAsLong()));
             if (!list.getGroupIds().contains(RatisMetadataQuorum.GROUP_ID)) {
-                return new Answer.Empty();
+                return new Answer.Empty(false);
             }
             GroupInfoReply info = (GroupInfoReply) client.getClientRpc()
                     .sendRequest(new GroupInfoRequest(
                             client.getId(), id, RatisMetadataQuorum.GROUP_ID, callIds.getAsLong()));
             LogInfoProto log = info.getLogInfoProto();
-            return log.hasLastEntry() || log.hasLastSnapshot() ? new Answer.Holds(info) : new Answer.Empty();
+            return log.hasLastEntry() || log.hasLastSnapshot()
+                    ? new Answer.Holds(info)
+                    : new Answer.Empty(info.getRoleInfoProto().getRole() != RaftPeerRole.LISTENER);
         } catch (IOException | RuntimeException e) {
             // Reconnects at once after a broken connection, not after the transport's own growing pauses.
             client.getClientRpc().handleException(id, e, true);

@@ -47,6 +47,11 @@ final class LocalQuorum implements AutoCloseable {
     }
 
     LocalQuorum(Path directory, int voterCount, long snapshotEvery, Duration proposalTimeout) throws IOException {
+        this(directory, voterCount, snapshotEvery, proposalTimeout, KnownPeers.NONE);
+    }
+
+    LocalQuorum(Path directory, int voterCount, long snapshotEvery, Duration proposalTimeout, KnownPeers peers)
+            throws IOException {
         this.directory = directory;
         this.snapshotEvery = snapshotEvery;
         this.proposalTimeout = proposalTimeout;
@@ -54,7 +59,7 @@ final class LocalQuorum implements AutoCloseable {
             voters.put(id, address(id));
         }
         for (int id = 1; id <= voterCount; id++) {
-            start(id);
+            start(id, new RaftProperties(), peers);
         }
     }
 

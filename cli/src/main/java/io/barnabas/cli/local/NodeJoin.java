@@ -12,6 +12,7 @@ import io.barnabas.net.node.JoinOffer;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.data.DurableFile;
+import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.raft.RaftTls;
@@ -139,6 +140,7 @@ public record NodeJoin(Path directory, JoinTarget target, Optional<JoinToken> to
                 StandardOpenOption.APPEND,
                 StandardOpenOption.SYNC);
         NodeConfig config = NodeConfig.read(settings, warning);
+        JoinMark.write(config.metadataDir());
         DataDirectory.format(config.metadataDir(), new DataDirectory.Identity(target.clusterId(), offer.nodeId()));
         DurableFile.replace(home.resolve(JOINING), target.address() + "\n");
         Properties own = PropertiesText.read(settings);

@@ -11,6 +11,7 @@ import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.data.FirstUsers;
+import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.data.PeersFile;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
@@ -20,10 +21,14 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.QuorumInfo;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -139,8 +144,11 @@ final class QuorumFormatCommand implements Runnable {
                 }
             }
             NodeSecurity security = new NodeSecurity(config);
+            Map<String, String> voters = new HashMap<>();
             if (token != null && ADDRESS.matcher(token).matches()) {
-                clusterId = clusterAt(token);
+                RunningCluster cluster = clusterAt(token);
+                clusterId = cluster.id();
+                voters.putAll(cluster.voters());
             } else if (token != null) {
                 JoinToken invitation = JoinToken.decode(token);
                 clusterId = invitation.clusterId();
@@ -152,6 +160,9 @@ final class QuorumFormatCommand implements Runnable {
             user.own(security.files());
             if (secure && clusterId == null && DataDirectories.identityOf(node).isEmpty()) {
                 clusterId = ClusterId.random();
+            }
+            if (token != null) {
+                markAsJoining(node, voters);
             }
             Formatting.format(node, clusterId, out);
             // The disk may replace a lost one, so an only voter listens for a running cluster before it founds one.
@@ -165,15 +176,52 @@ final class QuorumFormatCommand implements Runnable {
         }
     }
 
-    private static String clusterAt(String address) {
+    /** Comes before the formatting, so that an interrupted command leaves no directory that could found a cluster. */
+    private void markAsJoining(NodeConfig node, Map<String, String> voters) throws DataDirectoryException {
+        DataDirectory.Identity own = new DataDirectory.Identity(Objects.requireNonNull(clusterId), node.nodeId());
+        if (!DataDirectories.identityOf(node).orElse(own).equals(own)) {
+            // The formatting rejects these directories.
+            return;
+        }
+        // The operator's addresses take precedence.
+        node.raft().voters().forEach(voter -> voters.remove(Integer.toString(voter.nodeId())));
+        voters.remove(Integer.toString(node.nodeId()));
+        try {
+            JoinMark.write(node.metadataDir());
+            new PeersFile(node.metadataDir()).seed(voters);
+        } catch (IOException e) {
+            throw DataDirectory.cannotFormat(node.metadataDir(), e);
+        }
+    }
+
+    /** @param voters the Raft addresses of the voters, by node id */
+    private record RunningCluster(String id, Map<String, String> voters) {}
+
+    private static RunningCluster clusterAt(String address) {
         ClusterClient cluster = new ClusterClient(address);
         try (Admin admin = cluster.admin()) {
-            return cluster.get(admin.describeCluster().clusterId(), TIMEOUT);
+            return new RunningCluster(
+                    cluster.get(admin.describeCluster().clusterId(), TIMEOUT), votersOf(cluster, admin));
         } catch (CommandFailedException e) {
             throw new CommandFailedException(
                     "no cluster without TLS answers at " + address
                             + "; to join a secure cluster, use the token from 'barnabas quorum join-token'",
                     e);
+        }
+    }
+
+    private static Map<String, String> votersOf(ClusterClient cluster, Admin admin) {
+        try {
+            QuorumInfo quorum = cluster.get(admin.describeMetadataQuorum().quorumInfo(), TIMEOUT);
+            Map<String, String> voters = new HashMap<>();
+            quorum.voters().stream()
+                    .flatMap(voter -> Stream.ofNullable(quorum.nodes().get(voter.replicaId())))
+                    .forEach(voter -> voter.endpoints()
+                            .forEach(at -> voters.put(Integer.toString(voter.nodeId()), at.host() + ":" + at.port())));
+            return voters;
+        } catch (CommandFailedException e) {
+            // ACLs may forbid the request. The node then depends on quorum.voters, and says so if that is not enough.
+            return Map.of();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.cli.Run;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectory;
+import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.tls.Authority;
 import io.barnabas.net.tls.PemIdentity;
@@ -168,6 +169,8 @@ class QuorumFormatCommandTest {
                 .contains("copy the whole");
         Run joined = Run.of("quorum", "format", "--config", other.toString(), "--join", token.out());
         assertThat(joined.exit()).isZero();
+        assertThat(JoinMark.isIn(other.resolveSibling("data"))).isTrue();
+        assertThat(JoinMark.isIn(directory.resolve("data"))).isFalse();
         assertThat(NodeConfig.read(other).listeners())
                 .singleElement()
                 .asString()

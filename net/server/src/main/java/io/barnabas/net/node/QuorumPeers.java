@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.config.Voter;
 import io.barnabas.net.node.data.DurableFile;
 import io.barnabas.net.node.data.FoundingFile;
+import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.data.PeersFile;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.raft.AddressBook;
@@ -48,6 +49,7 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
     private final BooleanSupplier isEstablished;
     private final Consumer<String> stop;
     private final boolean listensFirst;
+    private final boolean isFormattedToJoin;
     private final AtomicBoolean stops = new AtomicBoolean();
     private final ExecutorService writer = Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("peers-file").factory());
@@ -83,6 +85,7 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
         }
         // A cluster that a program makes for itself on the loopback address starts without a delay.
         this.listensFirst = file.exists() || !config.raft().metadataAddress().isLoopback();
+        this.isFormattedToJoin = JoinMark.isIn(config.metadataDir());
         this.stored = file.read();
         Map<String, String> voters = config.raft().voters().stream()
                 .collect(Collectors.toMap(voter -> Integer.toString(voter.nodeId()), QuorumPeers::address));
@@ -139,6 +142,11 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
                 ? Optional.of(
                         "This node is listening for members of an existing cluster before it creates a new cluster")
                 : Optional.empty();
+    }
+
+    @Override
+    public boolean isFormattedToJoin() {
+        return isFormattedToJoin;
     }
 
     @Override

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.metadata.RatisMetadataQuorum;
 import io.barnabas.net.node.data.DataDirectories;
+import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.data.PeersFile;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.testing.OwnPorts;
@@ -193,6 +194,15 @@ class FindingNodesTest {
                                             .read()
                                             .members())
                                     .containsOnlyKeys("3", "4"));
+
+            // No node dials the founder any more. It finds the cluster by the addresses from 'quorum format --join'.
+            replaceDisk(nodes, 1);
+            JoinMark.write(nodes.config(1).metadataDir());
+            new PeersFile(nodes.config(1).metadataDir()).seed(Map.of("2", raft(nodes, 2)));
+            nodes.start(1);
+            try (Admin admin = admin(nodes, 1)) {
+                assertThat(admin.listTopics().names().get()).contains("before");
+            }
         }
     }
 

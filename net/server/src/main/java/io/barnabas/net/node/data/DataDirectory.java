@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
  *   metadata/         Raft storage of the metadata quorum, in one of the directories
  *   metadata-membership   beside it: that this node has been a member of the quorum
  *   metadata-peers    beside it: where the other members were last reached
+ *   metadata-join     beside it: that this node must not found a cluster
  *   known-dirs        beside it: the directories that this node has used
  *   replica-places    beside it: which replica lives in which directory
  *   partitions/       one directory for each partition replica
@@ -94,19 +95,27 @@ public final class DataDirectory implements AutoCloseable {
             Files.createDirectories(path);
             write(path, identity, FeatureLevels.OLDEST, UUID.randomUUID().toString());
             return true;
-        } catch (AccessDeniedException e) {
-            throw new DataDirectoryException(
-                    "cannot format " + path + ": permission denied; run the command with sudo, or give the directory"
-                            + " to the user that runs the node",
-                    e);
         } catch (IOException e) {
-            throw new DataDirectoryException("cannot format " + path + ": " + e, e);
+            throw cannotFormat(path, e);
         }
+    }
+
+    /** Explains a failure to write one of the {@link #filesOfFormat}. */
+    public static DataDirectoryException cannotFormat(Path path, IOException cause) {
+        String reason = cause instanceof AccessDeniedException
+                ? "permission denied; run the command with sudo, or give the directory to the user that runs the node"
+                : cause.toString();
+        return new DataDirectoryException("cannot format " + path + ": " + reason, cause);
     }
 
     /** Returns the paths that formatting creates, the directory first. */
     public static List<Path> filesOfFormat(Path path) {
-        return List.of(path, path.resolve(META), path.resolve(FirstUsers.FILE), path.resolve(PeersFile.FILE));
+        return List.of(
+                path,
+                path.resolve(META),
+                path.resolve(FirstUsers.FILE),
+                path.resolve(PeersFile.FILE),
+                path.resolve(JoinMark.FILE));
     }
 
     private static void write(Path path, Identity identity, int featureLevel, String id) throws IOException {

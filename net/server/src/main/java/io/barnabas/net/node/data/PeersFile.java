@@ -73,6 +73,14 @@ public final class PeersFile {
         DurableFile.replace(file, text.toString());
     }
 
+    /** Stores the Raft addresses at which a new node finds its cluster, by node id, unless it knows members already. */
+    public void seed(Map<String, String> members) throws IOException {
+        AddressBook book = read();
+        if (book.members().isEmpty()) {
+            write(new AddressBook(book.configured(), members, book.retired()));
+        }
+    }
+
     /** Creates an empty file, unless there is one. */
     public void create() throws IOException {
         if (!exists()) {

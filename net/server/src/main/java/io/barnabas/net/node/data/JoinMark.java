@@ -1,0 +1,23 @@
+package io.barnabas.net.node.data;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** An empty file which records that a directory was formatted to join a cluster, so that its node never founds one. */
+public final class JoinMark {
+
+    static final String FILE = "metadata-join";
+
+    private JoinMark() {}
+
+    /** Marks the data directory with the metadata, durably on return. */
+    public static void write(Path directory) throws IOException {
+        DurableFile.replace(Files.createDirectories(directory).resolve(FILE), "");
+    }
+
+    /** Whether a directory has the mark, or may have it. */
+    public static boolean isIn(Path directory) {
+        return !Files.notExists(directory.resolve(FILE));
+    }
+}
