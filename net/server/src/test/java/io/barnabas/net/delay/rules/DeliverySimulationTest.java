@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.delay.header.ScheduleHeaders;
 import io.barnabas.net.testing.Seeds;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +17,8 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the promises of delayed delivery in a {@link SimulatedCluster}, against what producers and consumers see. */
 @Tag("search")
@@ -27,11 +30,24 @@ class DeliverySimulationTest {
     private static final List<String> HARD_CASES =
             List.of("Carried", "trim", "Duplicate", "OutOfOrder", "Fenced", "refused", "found by a scan");
 
+    private static final String OVERTAKEN = "overtaken after a lost cancellation";
+
     private static final int MAX_RUNS = 1_000;
 
     @Test
     void everyRecordIsDeliveredOnceAndNeverEarly() {
-        SplittableRandom seeds = new SplittableRandom(Seeds.draw());
+        search(Seeds.draw());
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {7288359478723859763L, 8196980753821780235L})
+    void aRecordWhoseCancellationIsLostFollowsOnlyDeliveriesWhoseRequestIsLostToo(long seed) {
+        assertThat(search(seed)).contains(OVERTAKEN);
+    }
+
+    /** Checks the runs of a seed, and returns their events. */
+    private static Set<String> search(long seed) {
+        SplittableRandom seeds = new SplittableRandom(seed);
         Set<String> events = new HashSet<>();
         for (int run = 0; run < Seeds.bound(20, 120) || (run < MAX_RUNS && !events.containsAll(HARD_CASES)); run++) {
             SimulatedCluster cluster = run(seeds.split(), run % 2 == 1);
@@ -39,6 +55,7 @@ class DeliverySimulationTest {
             events.addAll(cluster.events.keySet());
         }
         assertThat(events).as("the runs reach the hard cases").containsAll(HARD_CASES);
+        return events;
     }
 
     private static SimulatedCluster run(SplittableRandom random, boolean failsOver) {
@@ -90,7 +107,7 @@ class DeliverySimulationTest {
     private static void check(SimulatedCluster cluster) {
         Set<String> delivered = new HashSet<>();
         for (int partition = 0; partition < SimulatedCluster.PARTITIONS; partition++) {
-            Map<String, Scheduled> lastOfKeyAndTime = new HashMap<>();
+            Map<String, List<Scheduled>> byKeyAndTime = new HashMap<>();
             for (SimulatedCluster.Stored stored : cluster.partitions.get(partition).log) {
                 Scheduled record = stored.record();
                 String value = Utils.utf8(record.value());
@@ -103,14 +120,27 @@ class DeliverySimulationTest {
                 if (record.key() != null && value.startsWith("good")) {
                     assertThat(partition)
                             .isEqualTo(Utils.toPositive(Utils.murmur2(record.key())) % SimulatedCluster.PARTITIONS);
-                    Scheduled before = lastOfKeyAndTime.put(Utils.utf8(record.key()) + record.dueMs(), record);
-                    assertThat(number(record))
-                            .as("the order of %s", value)
-                            .isGreaterThan(before == null ? -1 : number(before));
+                    List<Scheduled> before = byKeyAndTime.computeIfAbsent(
+                            Utils.utf8(record.key()) + record.dueMs(), _ -> new ArrayList<>());
+                    checkOrder(cluster, before, record);
+                    before.add(record);
                 }
             }
         }
         checkCancellations(cluster, delivered);
+    }
+
+    /** Records with the same key and time keep their order, with the one exception that the manual states. */
+    private static void checkOrder(SimulatedCluster cluster, List<Scheduled> deliveredBefore, Scheduled record) {
+        String value = Utils.utf8(record.value());
+        for (Scheduled before : deliveredBefore) {
+            if (number(before) > number(record)) {
+                assertThat(cluster.overtakenBy.getOrDefault(value, Set.of()))
+                        .as("the records that may overtake %s", value)
+                        .contains(before.origin());
+                cluster.count(OVERTAKEN);
+            }
+        }
     }
 
     private static int number(Scheduled record) {
@@ -126,7 +156,7 @@ class DeliverySimulationTest {
             if (Note.in(entry).orElse(null) instanceof Note.Intent intent) {
                 intended.addAll(intent.ids());
             }
-            if (has(entry, ScheduleHeaders.CANCEL) || has(entry, ScheduleHeaders.REPLACE)) {
+            if (SimulatedCluster.cancels(entry)) {
                 for (LogEntry earlier : List.copyOf(uncancelled.values())) {
                     if (Arrays.equals(earlier.key(), entry.key())) {
                         uncancelled.remove(earlier.offset());
@@ -138,7 +168,7 @@ class DeliverySimulationTest {
                     }
                 }
             }
-            if (has(entry, ScheduleHeaders.AT)) {
+            if (SimulatedCluster.has(entry, ScheduleHeaders.AT)) {
                 uncancelled.put(entry.offset(), entry);
             }
         }
@@ -147,9 +177,5 @@ class DeliverySimulationTest {
                         .filter(value -> !delivered.contains(value)))
                 .as("lost records")
                 .isEmpty();
-    }
-
-    private static boolean has(LogEntry entry, String name) {
-        return entry.headers().stream().anyMatch(header -> header.key().equals(name));
     }
 }

@@ -3,7 +3,11 @@ package io.barnabas.net.delay.rules;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.rules.SequenceCheck;
+import io.barnabas.net.delay.header.ScheduleHeaders;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -43,6 +47,9 @@ final class SimulatedCluster {
     /** The requests whose intent a failover has cut off. */
     final List<LogEntry> inLostIntents = new ArrayList<>();
 
+    /** By the value of a record whose cancellation a failover has cut off: the deliveries that had lost their request by then. */
+    final Map<String, Set<Origin>> overtakenBy = new HashMap<>();
+
     final List<Partition> partitions =
             Stream.generate(Partition::new).limit(PARTITIONS).toList();
     final Map<String, Integer> events = new TreeMap<>();
@@ -70,7 +77,7 @@ final class SimulatedCluster {
         elect();
     }
 
-    private void count(String event) {
+    void count(String event) {
         events.merge(event, 1, Integer::sum);
     }
 
@@ -122,6 +129,8 @@ final class SimulatedCluster {
                 intent.ids().forEach(id -> inLostIntents.add(log.get(id.intValue())));
             }
         }
+        List<LogEntry> lostCancellations =
+                cut.stream().filter(SimulatedCluster::cancels).toList();
         cut.clear();
         for (Partition partition : partitions) {
             int size = partition.log.size();
@@ -133,11 +142,34 @@ final class SimulatedCluster {
             partition.log.replaceAll(
                     stored -> new Stored(stored.record(), Note.Writer.none(0), stored.timeMs(), stored.beginsBatch()));
         }
+        lostCancellations.forEach(this::noteLostCancellation);
         cluster++;
         nextProducerId = 0;
         nowMs++;
         elect();
         expire();
+    }
+
+    private void noteLostCancellation(LogEntry cancellation) {
+        List<LogEntry> kept = log.stream()
+                .filter(entry -> has(entry, ScheduleHeaders.AT) && Arrays.equals(entry.key(), cancellation.key()))
+                .toList();
+        List<Origin> withoutRequest = partitions.stream()
+                .flatMap(partition -> partition.log.stream().map(Stored::record))
+                .filter(record -> kept.stream().noneMatch(entry -> Arrays.equals(entry.value(), record.value())))
+                .map(Scheduled::origin)
+                .toList();
+        kept.forEach(entry -> overtakenBy
+                .computeIfAbsent(Utils.utf8(entry.value()), _ -> new HashSet<>())
+                .addAll(withoutRequest));
+    }
+
+    static boolean cancels(LogEntry entry) {
+        return has(entry, ScheduleHeaders.CANCEL) || has(entry, ScheduleHeaders.REPLACE);
+    }
+
+    static boolean has(LogEntry entry, String name) {
+        return entry.headers().stream().anyMatch(header -> header.key().equals(name));
     }
 
     boolean isIdle() {
