@@ -144,6 +144,36 @@ class DelayedDeliveryTest {
     }
 
     @Test
+    void aRecordForAMissingDeletedOrRecreatedTopicIsRejected() {
+        CLUSTER.succeed("topic create gone --partitions 1 --config delay.enable=true");
+        CLUSTER.succeed("topic delete gone");
+
+        try (var producer = producer(Map.of())) {
+            var mistyped = record("later.mistyped", "k", "v", ScheduleHeaders.AFTER, "1h");
+            assertThatThrownBy(() -> producer.send(mistyped).get()).hasMessageContaining("would never deliver it");
+            var late = record("later.gone", "k", "v", ScheduleHeaders.AFTER, "1h");
+            assertThatThrownBy(() -> producer.send(late).get()).hasMessageContaining("would never deliver it");
+            CLUSTER.succeed("topic create gone --partitions 1");
+            assertThatThrownBy(() -> producer.send(late).get()).hasMessageContaining("would never deliver it");
+        }
+    }
+
+    @Test
+    void aScheduleTopicThatWasOpenedWithoutItsTopicIsReported() {
+        CLUSTER.succeed("topic create lone --partitions 1 --config follows=other");
+        CLUSTER.succeed("topic create later.lone --partitions 1 --config follows=other --config delay.schedule=true");
+        CLUSTER.succeed("topic create later.lost --partitions 1 --config follows=other --config delay.schedule=true");
+        CLUSTER.succeed("config unset topic:later.lone follows");
+        CLUSTER.succeed("config unset topic:later.lost follows");
+
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(run("", "status").out().replaceAll("\\s+", " "))
+                        .contains("config unset topic:lone follows", "lost has stopped: the topic does not exist"));
+        CLUSTER.succeed("topic delete later.lone");
+        CLUSTER.succeed("topic delete later.lost");
+    }
+
+    @Test
     void aScheduleTopicHasTheSchemasOfItsTarget() throws Exception {
         CLUSTER.succeed("topic create typed --partitions 1 --config delay.enable=true"
                 + " --config confluent.value.schema.validation=true");

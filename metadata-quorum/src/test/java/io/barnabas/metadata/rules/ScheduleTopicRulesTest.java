@@ -191,7 +191,8 @@ class ScheduleTopicRulesTest {
         MetadataImage earlier = image.withFeatureLevel(FeatureLevels.Feature.DELAYED_DELIVERY.level() - 1);
 
         assertThat(ScheduleTopics.isReserved(image, "later.orders")).isTrue();
-        assertThat(ScheduleTopics.isReserved(image, "later.bills")).isFalse();
+        assertThat(ScheduleTopics.isReserved(image, "later.bills")).isTrue();
+        assertThat(ScheduleTopics.isReserved(image, "bills")).isFalse();
         assertThat(ScheduleTopics.isReserved(earlier, "later.orders")).isFalse();
     }
 

@@ -46,10 +46,10 @@ public final class ScheduleTopics {
                 : Optional.empty();
     }
 
-    /** Whether the schedule topic of an existing topic has this name, or would have it. Never below the feature level. */
+    /** Whether a schedule topic can have this name, even if its target does not exist. Never below the feature level. */
     public static boolean isReserved(MetadataImage image, String name) {
         return image.has(FeatureLevels.Feature.DELAYED_DELIVERY)
-                && targetName(name).flatMap(image::topic).isPresent();
+                && targetName(name).isPresent();
     }
 
     /** Whether a topic with this name and these settings is a schedule topic. */

@@ -19,6 +19,11 @@ public record ScheduleCondition(
     private static final int NUMBERS_TAG = 10_090;
     private static final int OBSTACLE_TAG = 10_091;
 
+    /** Returns the condition of a schedule topic whose delivery has stopped. */
+    public static ScheduleCondition failed(long delivered, String obstacle) {
+        return new ScheduleCondition(0, 0, delivered, 0, true, obstacle);
+    }
+
     /** Adds the condition to the description of the leader's replica, which must have all its other fields already. */
     public void addTo(DescribeLogDirsPartition described, int version) {
         if (version >= ReplicaCondition.FIRST_VERSION) {

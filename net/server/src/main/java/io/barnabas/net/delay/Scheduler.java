@@ -155,9 +155,7 @@ final class Scheduler {
     private void fail(Exception failure) throws InterruptedException {
         if (isActive()) {
             LOG.warn("{}: delivery is paused; rebuilding the index in 5 s", name, failure);
-            shared.broker()
-                    .schedules()
-                    .put(name, new ScheduleCondition(0, 0, delivered, 0, true, Causes.message(failure)));
+            shared.broker().schedules().put(name, ScheduleCondition.failed(delivered, Causes.message(failure)));
         }
         for (long untilMs = elapsedMs() + RESTART_MS; elapsedMs() < untilMs; ) {
             pause(RETRY_MS);

@@ -5,11 +5,12 @@ import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.client.ScheduleCondition;
 import io.barnabas.net.kafka.Broker;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reports the schedule topics that are still copies although their targets are open. They have no scheduler that could. */
+/** Reports the schedule topics that have no scheduler, because the target is missing or only one of the two is a copy. */
 final class UnopenedSchedules {
 
     private final Broker broker;
@@ -21,16 +22,13 @@ final class UnopenedSchedules {
 
     /** Replaces the last report by one about these schedule topics. */
     void report(MetadataImage image, Stream<TopicInfo> schedules) {
-        Map<String, ScheduleCondition> unopened = schedules
-                .filter(schedule -> Term.isCopy(schedule)
-                        && ScheduleTopics.targetOf(image, schedule)
-                                .filter(target -> !Term.isCopy(target))
-                                .isPresent()
-                        && broker.replica(schedule.id(), 0)
-                                .filter(replica -> replica.leadership().local())
-                                .isPresent())
-                .map(TopicInfo::name)
-                .collect(Collectors.toMap(name -> name, UnopenedSchedules::condition));
+        Map<String, ScheduleCondition> unopened = new HashMap<>();
+        schedules
+                .filter(schedule -> broker.replica(schedule.id(), 0)
+                        .filter(replica -> replica.leadership().local())
+                        .isPresent())
+                .forEach(schedule -> obstacle(image, schedule)
+                        .ifPresent(obstacle -> unopened.put(schedule.name(), ScheduleCondition.failed(0, obstacle))));
         reported.forEach((name, condition) -> {
             if (!unopened.containsKey(name)) {
                 broker.schedules().remove(name, condition);
@@ -40,14 +38,20 @@ final class UnopenedSchedules {
         reported = unopened;
     }
 
-    private static ScheduleCondition condition(String name) {
-        return new ScheduleCondition(
-                0,
-                0,
-                0,
-                0,
-                true,
-                name + " is still a copy of another topic; if copying has ended, open it with 'barnabas config"
-                        + " unset topic:" + name + " follows'");
+    private static Optional<String> obstacle(MetadataImage image, TopicInfo schedule) {
+        TopicInfo target = ScheduleTopics.targetOf(image, schedule).orElse(null);
+        if (target == null) {
+            return Term.isCopy(schedule)
+                    ? Optional.empty()
+                    : Optional.of(
+                            "the topic does not exist; to discard its waiting records, delete " + schedule.name());
+        }
+        if (Term.isCopy(schedule) == Term.isCopy(target)) {
+            return Optional.empty();
+        }
+        String copy = (Term.isCopy(schedule) ? schedule : target).name();
+        return Optional.of(
+                copy + " is still a copy of another topic; if copying has ended, open it with 'barnabas config"
+                        + " unset topic:" + copy + " follows'");
     }
 }

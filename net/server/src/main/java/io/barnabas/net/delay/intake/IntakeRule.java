@@ -50,15 +50,16 @@ interface IntakeRule {
 
     /**
      * Returns the rule of an ordinary topic with the name of a schedule topic, which would never deliver a scheduled record. A
-     * producer that schedules before {@code delay.enable} is set may have such a topic created automatically.
+     * producer may have such a topic created automatically while the target is missing or lacks {@code delay.enable}.
      */
     static IntakeRule ofNamesake(TopicInfo topic) {
         return (headers, _, _, _) -> headers.isEmpty()
                 ? Optional.empty()
                 : Optional.of("it has the header " + headers.getFirst().key() + ", but '" + topic.name()
                         + "' is an ordinary topic and would never deliver it; delete that topic if its records are not"
-                        + " needed, and set " + ScheduleTopics.ENABLE + "=true for '"
-                        + ScheduleTopics.targetName(topic.name()).orElseThrow() + "'");
+                        + " needed, and create or configure topic '"
+                        + ScheduleTopics.targetName(topic.name()).orElseThrow() + "' with " + ScheduleTopics.ENABLE
+                        + "=true");
     }
 
     /**
