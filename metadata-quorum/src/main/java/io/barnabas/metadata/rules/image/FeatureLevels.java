@@ -69,7 +69,9 @@ public final class FeatureLevels {
         /** Producer snapshots have each producer's last batches under former leaders. */
         FORMER_BATCHES(9, "detection of duplicates across a leader change followed by a restart"),
         /** A move of the balancer can change its target, where earlier releases can only revert all of it. */
-        PARTIAL_MOVES(9, "moves that continue when one of their new replicas fails");
+        PARTIAL_MOVES(9, "moves that continue when one of their new replicas fails"),
+        /** Earlier releases would skip a stored record whose delay has a fraction of a millisecond. */
+        FRACTIONAL_DELAYS(9, "delays with fractions of a millisecond");
 
         private final int level;
         private final String words;

@@ -1,6 +1,7 @@
 package io.barnabas.net.text;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.List;
@@ -25,26 +26,34 @@ public final class DurationText {
     private DurationText() {}
 
     /**
-     * Returns the length of time that a text spells.
+     * Returns the length of time that a text spells. A fraction of a millisecond is rounded up, so that no wait ends early.
      *
      * @throws IllegalArgumentException when the text is not a length of time, or is ambiguous
      */
     public static Duration parse(String text) {
+        return Duration.ofMillis(
+                exactMillis(text).setScale(0, RoundingMode.CEILING).longValueExact());
+    }
+
+    /** Whether any part of a text has a fraction of a millisecond. It throws as {@link #parse} does. */
+    public static boolean hasFraction(String text) {
+        // A sum has the largest scale of its terms.
+        return exactMillis(text).scale() > 0;
+    }
+
+    private static BigDecimal exactMillis(String text) {
         String stripped = text.strip();
         List<MatchResult> parts = PART.matcher(stripped).results().toList();
         try {
-            Duration duration = !parts.isEmpty() && parts.getLast().end() == stripped.length()
-                    ? sum(text, parts)
-                    : Duration.parse(stripped);
-            if (duration.isNegative()) {
+            BigDecimal millis =
+                    !parts.isEmpty() && parts.getLast().end() == stripped.length() ? sum(text, parts) : iso(stripped);
+            if (millis.signum() < 0) {
                 throw invalid(text, "; it is negative");
             }
-            if (!Duration.ofMillis(duration.toMillis()).equals(duration)) {
-                throw new ArithmeticException();
+            if (millis.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
+                throw invalid(text, "; it is too long");
             }
-            return duration;
-        } catch (ArithmeticException e) {
-            throw invalid(text, "; it is too long, or not a whole number of milliseconds");
+            return millis;
         } catch (DateTimeException e) {
             throw invalid(
                     text,
@@ -57,20 +66,28 @@ public final class DurationText {
                 "'" + text + "' is not a valid duration such as 30s, 5m, 2h, 7d or PT1H30M" + reason);
     }
 
-    private static Duration sum(String text, List<MatchResult> parts) {
+    private static BigDecimal iso(String text) {
+        Duration duration = Duration.parse(text);
+        return BigDecimal.valueOf(duration.toSeconds())
+                .add(BigDecimal.valueOf(duration.toNanosPart(), 9))
+                .movePointRight(3)
+                .stripTrailingZeros();
+    }
+
+    private static BigDecimal sum(String text, List<MatchResult> parts) {
         // Months would be the first part, and seconds would not follow them directly: 1H30M and 1M30S have minutes.
         if (parts.getFirst().group(2).equals("M")
                 && (parts.size() == 1 || millis(parts.get(1).group(2)) > SECOND_MS)) {
             throw new IllegalArgumentException("'" + text + "' is ambiguous: M can mean minutes or months; write "
                     + parts.getFirst().group(1) + "m for minutes, or days such as 30d");
         }
-        long sum = 0;
+        BigDecimal sum = BigDecimal.ZERO;
         for (MatchResult part : parts) {
             long unit = millis(part.group(2));
             BigDecimal amount = unit == 1 ? AmountText.number(part.group(1)) : AmountText.decimal(part.group(1));
-            sum = Math.addExact(sum, amount.multiply(BigDecimal.valueOf(unit)).longValueExact());
+            sum = sum.add(amount.multiply(BigDecimal.valueOf(unit)).stripTrailingZeros());
         }
-        return Duration.ofMillis(sum);
+        return sum;
     }
 
     private static long millis(String written) {

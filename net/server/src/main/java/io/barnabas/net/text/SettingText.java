@@ -53,6 +53,9 @@ public final class SettingText {
         Duration unit = TIME_UNITS.get(last);
         if (unit != null) {
             long millis = DurationText.parse(value).toMillis();
+            if (DurationText.hasFraction(value)) {
+                throw new IllegalArgumentException("'" + value + "' is not a whole number of milliseconds");
+            }
             if (millis % unit.toMillis() != 0) {
                 throw new IllegalArgumentException("'" + value + "' is not a whole number of " + last);
             }

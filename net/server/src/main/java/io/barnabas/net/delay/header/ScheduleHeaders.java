@@ -63,6 +63,12 @@ public final class ScheduleHeaders {
         }
     }
 
+    /** Whether a valid request has a delay with a fraction of a millisecond. */
+    public static boolean hasFractionalDelay(List<? extends Header> headers) {
+        String after = values(headers).get(AFTER);
+        return after != null && DurationText.hasFraction(withoutSign(after));
+    }
+
     private static Map<String, String> values(List<? extends Header> headers) {
         Map<String, String> values = new HashMap<>();
         for (Header header : headers) {
@@ -150,12 +156,15 @@ public final class ScheduleHeaders {
         String invalid = AFTER + "=" + text + " is not a valid duration: ";
         require(!NUMBER.matcher(text).matches(), invalid + "it has no unit; expected " + text + "ms or " + text + "s");
         try {
-            // The command line writes a duration with a plus sign.
-            return DurationText.parse(text.startsWith("+") ? text.substring(1) : text)
-                    .toMillis();
+            return DurationText.parse(withoutSign(text)).toMillis();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(invalid + e.getMessage(), e);
         }
+    }
+
+    /** The command line writes a duration with a plus sign. */
+    private static String withoutSign(String duration) {
+        return duration.startsWith("+") ? duration.substring(1) : duration;
     }
 
     private static void require(boolean condition, String reason) {

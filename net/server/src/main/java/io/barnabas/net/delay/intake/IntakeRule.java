@@ -2,6 +2,7 @@ package io.barnabas.net.delay.intake;
 
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -67,7 +68,7 @@ interface IntakeRule {
      *
      * @param node the node's settings
      */
-    static IntakeRule ofSchedule(TopicInfo target, Map<String, String> node, long nowMs) {
+    static IntakeRule ofSchedule(MetadataImage image, TopicInfo target, Map<String, String> node, long nowMs) {
         LogConfig config = TopicConfigs.resolve(target.configs(), node);
         long maxDelayMs = TopicConfigs.DELAY_MAX_MS.in(target.configs());
         boolean isOpen = ScheduleTopics.isEnabled(target) && !config.isCopy();
@@ -85,6 +86,10 @@ interface IntakeRule {
                                 ? " is a copy of another topic, and clients cannot write to it"
                                 : " does not accept scheduled records, because its " + ScheduleTopics.ENABLE
                                         + " is false"));
+            case ScheduleRequest.Deliver _
+            when !image.has(FeatureLevels.Feature.FRACTIONAL_DELAYS) && ScheduleHeaders.hasFractionalDelay(headers) ->
+                Optional.of(ScheduleHeaders.AFTER + " must be a whole number of milliseconds until all nodes run this"
+                        + " release: run 'barnabas upgrade finish'");
             case ScheduleRequest.Deliver deliver
             when deliver.dueMs() > nowMs && deliver.dueMs() - nowMs > maxDelayMs ->
                 Optional.of("it is due at " + Instant.ofEpochMilli(deliver.dueMs()) + ", and "

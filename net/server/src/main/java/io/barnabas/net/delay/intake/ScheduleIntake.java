@@ -33,19 +33,19 @@ public final class ScheduleIntake implements RecordValidator {
 
     /** Returns the validator for one batch of any topic. For a topic without delayed delivery it is that of its schemas. */
     public static RecordValidator validator(Broker broker, SchemaValidation schemas, TopicInfo topic) {
+        MetadataImage image = broker.quorum().image();
         if (ScheduleTopics.isSchedule(topic)) {
-            Optional<TopicInfo> target = ScheduleTopics.targetOf(broker.quorum().image(), topic);
-            IntakeRule rule = target.map(one ->
-                            IntakeRule.ofSchedule(one, broker.nodeSettings().inForce(), System.currentTimeMillis()))
+            Optional<TopicInfo> target = ScheduleTopics.targetOf(image, topic);
+            IntakeRule rule = target.map(one -> IntakeRule.ofSchedule(
+                            image, one, broker.nodeSettings().inForce(), System.currentTimeMillis()))
                     .orElse((_, _, _, _) ->
                             Optional.of("the topic of schedule topic '" + topic.name() + "' does not exist"));
             return new ScheduleIntake(rule, schemas, target.orElse(topic));
         }
         if (ScheduleTopics.isEnabled(topic)) {
-            MetadataImage image = broker.quorum().image();
             return new ScheduleIntake(IntakeRule.ofTarget(image, topic), schemas, topic);
         }
-        if (ScheduleTopics.isReserved(broker.quorum().image(), topic.name())) {
+        if (ScheduleTopics.isReserved(image, topic.name())) {
             return new ScheduleIntake(IntakeRule.ofNamesake(topic), schemas, topic);
         }
         return schemas.validator(topic);

@@ -27,6 +27,9 @@ class ScheduleHeadersTest {
             at=2030-01-01T05:30:01+0530                | 1000     | false
             at=2029-12-31 19:00:00.5-0500              | 500      | false
             after=+15m                                 | 900000   | false
+            after=PT14M59.999876S                      | 900000   | false
+            after=14m59.999876543s                     | 900000   | false
+            after=0.0004s0.4ms                         | 1        | false
             after=15m                                  | 900000   | false
             after=PT1H30M;replace=true                 | 5400000  | true
             replace;after=0s                           | 0        | true
@@ -49,6 +52,8 @@ class ScheduleHeadersTest {
             at=١٨٩٣٤٥٦٠٠٠٠٠٠           | ASCII
             after=900                  | no unit
             after=-5s                  | not a valid duration
+            after=PT-0.0001S           | negative
+            after=99999999999999999w   | too long
             after=+900                 | not a valid duration
             after=1 month              | write days
             after=1s;after=2s          | twice
