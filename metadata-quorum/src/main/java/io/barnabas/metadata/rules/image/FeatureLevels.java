@@ -71,7 +71,9 @@ public final class FeatureLevels {
         /** A move of the balancer can change its target, where earlier releases can only revert all of it. */
         PARTIAL_MOVES(9, "moves that continue when one of their new replicas fails"),
         /** Earlier releases would skip a stored record whose delay has a fraction of a millisecond. */
-        FRACTIONAL_DELAYS(9, "delays with fractions of a millisecond");
+        FRACTIONAL_DELAYS(9, "delays with fractions of a millisecond"),
+        /** A schedule topic may have several open intents for a partition. Earlier releases would see only the first. */
+        QUEUED_INTENTS(9, "faster delivery of records that are scheduled in transactions");
 
         private final int level;
         private final String words;

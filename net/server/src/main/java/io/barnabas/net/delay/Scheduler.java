@@ -6,6 +6,7 @@ import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.metadata.ProducerIds;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.client.ScheduleCondition;
@@ -182,7 +183,7 @@ final class Scheduler {
                     elapsedMs() - begunMs);
             isLoaded = true;
             publishedMs -= TICK_MS;
-            Dispatcher dispatcher = new Dispatcher(schedule, Trimmer.Limits.DEFAULT);
+            Dispatcher dispatcher = new Dispatcher(schedule, Trimmer.Limits.DEFAULT, this::queuesIntents);
             while (true) {
                 pause(step(log, schedule, dispatcher));
             }
@@ -192,6 +193,13 @@ final class Scheduler {
                 refuse(question);
             }
         }
+    }
+
+    /** A record in an intent cannot be cancelled, so intents are queued only while a transaction makes that necessary. */
+    private boolean queuesIntents() {
+        PartitionReplica.Offsets offsets = term.replica().offsets();
+        return offsets.lastStableOffset() < offsets.highWatermark()
+                && shared.broker().quorum().image().has(FeatureLevels.Feature.QUEUED_INTENTS);
     }
 
     /** Waits for an event, and ends the thread when the term is over. */

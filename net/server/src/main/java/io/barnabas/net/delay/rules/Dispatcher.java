@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -20,15 +22,22 @@ import java.util.stream.IntStream;
  *   a record is due -> prepare: ask for the end offset -> Intent appended and read back -> Delivery -> Outcome appended
  * </pre>
  *
+ * <p>An open transaction delays the reading back until it ends. A partition then proposes intents for all its due records at
+ * once, and delivers them one after the other.
+ *
  * <p>Notes are appended one batch at a time. {@code nowMs} is the time of day, {@code elapsedMs} that of a monotonic clock.
  */
 public final class Dispatcher {
 
-    private static final int MAX_INTENT_RECORDS = 500;
+    static final int MAX_INTENT_RECORDS = 500;
+
     private static final int MAX_BATCH_BYTES = 256 << 10;
 
+    /** The intents that all partitions together may propose beyond their first. Only their ids are in memory. */
+    private static final int MAX_QUEUED_INTENTS = 200;
+
     /**
-     * The memory for all open intents, of which each partition has an equal share. A record that exceeds the share has an intent
+     * The memory for all deliveries, of which each partition has an equal share. A record that exceeds the share has an intent
      * to itself, and takes its turn among the {@link LargeRecords}.
      */
     private static final int MAX_OPEN_BYTES = 4 << 20;
@@ -40,6 +49,15 @@ public final class Dispatcher {
     private final Map<Integer, Proposal> proposed = new HashMap<>();
     private final Map<Integer, Note.Writer> lastProposed = new HashMap<>();
     private final Map<Integer, Note.Writer> started = new HashMap<>();
+
+    /** The intent behind the last one that this leader has delivered to each partition. No earlier leader has begun it. */
+    private final Map<Integer, Note.Writer> successors = new HashMap<>();
+
+    /** The part of {@link #MAX_QUEUED_INTENTS} that each busy partition uses. */
+    private final Map<Integer, Integer> queued = new HashMap<>();
+
+    private final BooleanSupplier queuesIntents;
+    private final int maxIntentRecords;
     private final LargeRecords large = new LargeRecords();
     private final Deque<Note> outbox = new ArrayDeque<>();
     private List<Note> appending = List.of();
@@ -48,17 +66,20 @@ public final class Dispatcher {
     private long position;
     private long producerId = -1;
 
-    /** An intent that has not been read back yet. */
+    /** The intents of a partition, until the last one has been read back. */
     private static final class Proposal {
-        private final Set<Long> ids;
+        private final Set<Long> ids = new HashSet<>();
         private long endOffset = Long.MAX_VALUE;
-
-        Proposal(List<Long> ids) {
-            this.ids = Set.copyOf(ids);
-        }
     }
 
-    public Dispatcher(Schedule schedule, Trimmer.Limits limits) {
+    /** @param queuesIntents whether a partition may propose several intents now */
+    public Dispatcher(Schedule schedule, Trimmer.Limits limits, BooleanSupplier queuesIntents) {
+        this(schedule, limits, queuesIntents, MAX_INTENT_RECORDS);
+    }
+
+    Dispatcher(Schedule schedule, Trimmer.Limits limits, BooleanSupplier queuesIntents, int maxIntentRecords) {
+        this.maxIntentRecords = maxIntentRecords;
+        this.queuesIntents = queuesIntents;
         this.schedule = schedule;
         this.waiting = schedule.waiting();
         this.trimmer = new Trimmer(schedule, limits);
@@ -81,6 +102,7 @@ public final class Dispatcher {
     public void appliedTo(long offset) {
         position = offset;
         proposed.values().removeIf(proposal -> proposal.endOffset <= offset);
+        queued.keySet().removeIf(partition -> !isBusy(partition));
         large.release(this::isBusy);
     }
 
@@ -107,10 +129,10 @@ public final class Dispatcher {
     private boolean isBusy(int partition) {
         return preparing.contains(partition)
                 || proposed.containsKey(partition)
-                || schedule.openIntents().containsKey(partition);
+                || !schedule.openIntents().of(partition).isEmpty();
     }
 
-    /** Takes the end offset of a target partition, and proposes an intent for its records that are due. */
+    /** Takes the end offset of a target partition, and proposes intents for its records that are due. */
     public void prepared(int partition, long endOffset, long nowMs) {
         preparing.remove(partition);
         propose(partition, endOffset, nowMs);
@@ -120,52 +142,86 @@ public final class Dispatcher {
         if (needsProducerId() || partition >= waiting.partitions() || proposed.containsKey(partition)) {
             return;
         }
-        List<Long> ids = new ArrayList<>();
+        queued.remove(partition);
+        List<Place> places = fit(partition, waiting.due(partition, nowMs, maxIntentRecords), true);
+        while (!places.isEmpty()) {
+            addIntent(partition, fromOffset, places.stream().map(Place::id).toList());
+            if (!mayQueue()) {
+                return;
+            }
+            List<Place> next = waiting.queue(partition, places.getLast(), maxIntentRecords).stream()
+                    .takeWhile(place -> place.timeMs() <= nowMs)
+                    .toList();
+            places = fit(partition, next, false);
+            if (!places.isEmpty()) {
+                queued.merge(partition, 1, Integer::sum);
+            }
+        }
+    }
+
+    private boolean mayQueue() {
+        return !needsProducerId()
+                && queuesIntents.getAsBoolean()
+                && queued.values().stream().mapToInt(Integer::intValue).sum() < MAX_QUEUED_INTENTS;
+    }
+
+    /** Returns the first places whose records fit into one intent. */
+    private List<Place> fit(int partition, List<Place> due, boolean pins) {
+        List<Place> places = new ArrayList<>();
         long room = Math.min(MAX_BATCH_BYTES, MAX_OPEN_BYTES / waiting.partitions());
-        for (Place place : waiting.due(partition, nowMs, MAX_INTENT_RECORDS)) {
+        for (Place place : due) {
             WaitingRecords.Stored stored = waiting.find(place.id()).orElseThrow();
             long bytes = stored.record().memory();
             room -= bytes;
-            if (room < 0 && !(ids.isEmpty() && large.admit(partition, bytes))) {
+            if (room < 0 && !(places.isEmpty() && large.admit(partition, bytes))) {
                 break;
             }
-            waiting.pin(stored);
-            ids.add(place.id());
+            if (pins) {
+                waiting.pin(stored);
+            }
+            places.add(place);
         }
-        if (ids.isEmpty()) {
-            return;
-        }
+        return places;
+    }
+
+    private void addIntent(int partition, long fromOffset, List<Long> ids) {
         Note.Writer last = lastProposed.get(partition);
         short epoch = last == null || last.producerId() != producerId ? 0 : (short) (last.epoch() + 1);
         Note.Writer writer = new Note.Writer(partition, producerId, epoch);
         lastProposed.put(partition, writer);
-        proposed.put(partition, new Proposal(ids));
+        proposed.computeIfAbsent(partition, _ -> new Proposal()).ids.addAll(ids);
         outbox.add(new Note.Intent(writer, fromOffset, ids));
         if (epoch == Short.MAX_VALUE - 1) {
             producerId = -1;
         }
     }
 
-    /** Returns the deliveries of the open intents that have none yet. Each needs a call of {@link #finished}. */
+    /** Returns the deliveries that can begin now. Each needs a call of {@link #finished}. */
     public List<Delivery> start() {
         List<Delivery> deliveries = new ArrayList<>();
-        schedule.openIntents().forEach((partition, intent) -> {
-            if (!intent.writer().equals(started.put(partition, intent.writer()))) {
+        schedule.openIntents().current().forEach(intent -> {
+            if (!intent.writer().equals(started.put(intent.writer().partition(), intent.writer()))) {
                 deliveries.add(new Delivery(
-                        intent,
-                        intent.ids().stream().map(waiting::get).toList(),
-                        !intent.writer().equals(lastProposed.get(partition))));
+                        intent, intent.ids().stream().map(waiting::get).toList(), isInherited(intent.writer())));
             }
         });
         return deliveries;
     }
 
-    /** Notes the outcome of a delivery, and returns it. The partition's next intent goes into the same batch. */
+    private boolean isInherited(Note.Writer writer) {
+        return writer.producerId() != producerId && !writer.equals(successors.get(writer.partition()));
+    }
+
+    /** Notes the outcome of a delivery, and returns it. If no intent is queued, the partition's next ones follow it. */
     public Note.Outcome finished(Delivery delivery, long nowMs) {
         Note.Outcome outcome = delivery.outcome(nowMs);
         outbox.add(outcome);
-        if (!large.isAdmitted(outcome.writer().partition())) {
-            propose(outcome.writer().partition(), outcome.fromOffset(), nowMs);
+        int partition = outcome.writer().partition();
+        Optional<Note.Intent> successor = schedule.openIntents().after(outcome.writer());
+        if (successor.isPresent()) {
+            successors.put(partition, successor.get().writer());
+        } else if (!large.isAdmitted(partition)) {
+            propose(partition, outcome.fromOffset(), nowMs);
         }
         return outcome;
     }
@@ -204,7 +260,10 @@ public final class Dispatcher {
     /** Notes that the batch is committed, and ends before an offset. */
     public void appended(long endOffset) {
         for (Note note : appending) {
-            if (note instanceof Note.Intent intent) {
+            if (note instanceof Note.Outcome outcome) {
+                schedule.openIntents().complete(outcome.writer());
+            } else if (note instanceof Note.Intent intent
+                    && intent.writer().equals(lastProposed.get(intent.writer().partition()))) {
                 requireNonNull(proposed.get(intent.writer().partition())).endOffset = endOffset;
             }
         }

@@ -15,13 +15,15 @@ final class LargeRecords {
     /** Another record is admitted while the others take less. */
     static final long MAX_BYTES = 16 << 20;
 
+    /** The size of the largest record of each partition, which delivers one at a time. */
     private final Map<Integer, Long> admitted = new HashMap<>();
+
     private final SequencedMap<Integer, Long> queue = new LinkedHashMap<>();
 
     /** Returns whether a partition may deliver a large record now; if not, it joins the queue. */
     boolean admit(int partition, long bytes) {
-        boolean hasRoom = isAdmitted(partition) || room() > 0;
-        (hasRoom ? admitted : queue).put(partition, bytes);
+        boolean hasRoom = bytes <= admitted.getOrDefault(partition, 0L) || room() > 0;
+        (hasRoom ? admitted : queue).merge(partition, bytes, Math::max);
         return hasRoom;
     }
 

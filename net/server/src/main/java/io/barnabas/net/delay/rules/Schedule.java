@@ -35,10 +35,11 @@ public final class Schedule {
     private final SortedStore store;
     private final WaitingRecords waiting;
 
-    /** The open intents by target partition, each with only the records that it has taken. */
-    private final Map<Integer, Note.Intent> open = new TreeMap<>();
+    /** The open intents, each with only the records that it has taken. */
+    private final OpenIntents open = new OpenIntents();
 
-    private final Set<Long> taken = new HashSet<>();
+    /** The places of these records, by id. */
+    private final Map<Long, Place> taken = new HashMap<>();
 
     /** Records that were cancelled while in an open intent. They do not wait again. */
     private final Set<Long> cancelledLate = new HashSet<>();
@@ -110,7 +111,7 @@ public final class Schedule {
 
     private void cancel(byte[] key, long offset) {
         waiting.forEachOf(key, cancelledBefore(key), id -> {
-            if (taken.contains(id)) {
+            if (taken.containsKey(id)) {
                 cancelledLate.add(id);
             } else {
                 Scheduled record = waiting.get(id);
@@ -143,20 +144,21 @@ public final class Schedule {
     }
 
     private void begin(Note.Intent intent) {
-        if (open.containsKey(intent.writer().partition())) {
-            return;
-        }
+        boolean isFirst = open.of(intent.writer().partition()).isEmpty();
         List<Long> ids = new ArrayList<>();
         for (long id : intent.ids()) {
             Optional<WaitingRecords.Stored> stored = waiting.find(id);
-            if (stored.isPresent() && taken.add(id)) {
+            if (stored.isPresent()
+                    && taken.putIfAbsent(id, stored.get().record().place()) == null) {
                 waiting.dequeue(stored.get().record());
-                waiting.pin(stored.get());
+                if (isFirst) {
+                    waiting.pin(stored.get());
+                }
                 ids.add(id);
             }
         }
         if (!ids.isEmpty()) {
-            open.put(intent.writer().partition(), new Note.Intent(intent.writer(), intent.fromOffset(), ids));
+            open.add(new Note.Intent(intent.writer(), intent.fromOffset(), ids));
         }
     }
 
@@ -164,22 +166,21 @@ public final class Schedule {
         for (long id : outcome.delivered()) {
             waiting.find(id).ifPresent(stored -> delivered(stored.record(), outcome));
         }
-        Note.Intent intent = open.get(outcome.writer().partition());
-        if (intent == null || !intent.writer().equals(outcome.writer())) {
+        Note.Intent intent = open.remove(outcome.writer()).orElse(null);
+        if (intent == null) {
             return;
         }
-        open.remove(outcome.writer().partition());
         Map<Long, Note.Refusal> refusals = new HashMap<>();
         outcome.refused().forEach(refusal -> refusals.put(refusal.id(), refusal));
         for (long id : intent.ids()) {
-            if (taken.remove(id)) {
+            if (taken.remove(id) != null) {
                 giveBack(waiting.find(id).orElseThrow(), refusals.get(id));
             }
         }
     }
 
     private void delivered(Scheduled record, Note.Outcome outcome) {
-        if (!taken.remove(record.id())) {
+        if (taken.remove(record.id()) == null) {
             waiting.dequeue(record);
         }
         cancelledLate.remove(record.id());
@@ -219,7 +220,7 @@ public final class Schedule {
         Stream<Place> queued = IntStream.range(0, waiting.partitions())
                 .boxed()
                 .flatMap(partition -> waiting.due(partition, nowMs, 1).stream());
-        Stream<Place> begun = open.values().stream()
+        Stream<Place> begun = open.current()
                 .flatMap(intent -> waiting.find(intent.ids().getFirst()).stream())
                 .map(stored -> stored.record().place());
         long overdueMs = 0;
@@ -248,7 +249,7 @@ public final class Schedule {
             }
         };
         if (key == null) {
-            taken.forEach(id -> offer.accept(waiting.get(id).place()));
+            taken.values().forEach(offer);
             for (int partition = 0; partition < waiting.partitions(); partition++) {
                 waiting.queue(partition, after, limit).forEach(offer);
             }
@@ -272,12 +273,12 @@ public final class Schedule {
         return waiting;
     }
 
-    Map<Integer, Note.Intent> openIntents() {
+    OpenIntents openIntents() {
         return open;
     }
 
     boolean isTaken(long id) {
-        return taken.contains(id);
+        return taken.containsKey(id);
     }
 
     /** The time of the last note, or else of the first record. */

@@ -52,7 +52,7 @@ public final class Takeover {
                 .mapToLong(Place::timeMs)
                 .min()
                 .orElse(Long.MAX_VALUE);
-        boolean hasDelivered = !schedule.openIntents().isEmpty()
+        boolean hasDelivered = !schedule.openIntents().all().isEmpty()
                 || !Table.DELIVERED.ids(store, 0, Long.MAX_VALUE, 1).isEmpty();
         // The scan for missing records must begin before those that clients have written since the failover.
         long fromMs = hasDelivered ? Math.min(firstDueMs, nowMs) : firstDueMs;
@@ -63,8 +63,9 @@ public final class Takeover {
 
     /** Returns the offset from which a partition has to be scanned, given the first offset of {@link #scanFromMs}. */
     public long scanFromOffset(int partition, long offsetOfTime) {
-        Note.Intent intent = schedule.openIntents().get(partition);
-        return intent == null ? offsetOfTime : Math.min(offsetOfTime, intent.fromOffset());
+        return schedule.openIntents().of(partition).stream()
+                .mapToLong(Note.Intent::fromOffset)
+                .reduce(offsetOfTime, Math::min);
     }
 
     /** Takes a delivered record that the scan has found. */
@@ -104,7 +105,7 @@ public final class Takeover {
             isFinished = true;
             schedule.forgetDelivered();
             schedule.openIntents()
-                    .values()
+                    .all()
                     .forEach(intent -> notes.add(new Note.Outcome(intent.writer(), -1, List.of(), List.of())));
             notes.add(new Note.Checkpoint(lineage));
         }

@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 
 /**
  * The index of the records that wait: by id, by key, and in one queue for each target partition, so that a partition that takes
- * no records holds up no other. Only counters, the heads of the queues and the records of intents are in memory.
+ * no records holds up no other. Only counters, the heads of the queues and the records of each partition's first intent
+ * are in memory.
  */
 final class WaitingRecords {
 

@@ -30,40 +30,49 @@ class DeliverySimulationTest {
     private static final List<String> HARD_CASES =
             List.of("Carried", "trim", "Duplicate", "OutOfOrder", "Fenced", "refused", "found by a scan");
 
+    private static final List<String> HARD_CASES_OF_QUEUES =
+            List.of("queue", "inherited queue", "Carried", "trim", "Duplicate", "refused", "found by a scan");
+
     private static final String OVERTAKEN = "overtaken after a lost cancellation";
 
     private static final int MAX_RUNS = 1_000;
 
     @Test
     void everyRecordIsDeliveredOnceAndNeverEarly() {
-        search(Seeds.draw());
+        search(Seeds.draw(), false, Seeds.bound(20, 120), HARD_CASES);
+    }
+
+    @Test
+    void everyRecordIsDeliveredOnceWhileTransactionsOverlap() {
+        search(Seeds.draw(), true, Seeds.bound(6, 120), HARD_CASES_OF_QUEUES);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {7288359478723859763L, 8196980753821780235L})
     void aRecordWhoseCancellationIsLostFollowsOnlyDeliveriesWhoseRequestIsLostToo(long seed) {
-        assertThat(search(seed)).contains(OVERTAKEN);
+        search(seed, false, 1, List.of(OVERTAKEN));
     }
 
-    /** Checks the runs of a seed, and returns their events. */
-    private static Set<String> search(long seed) {
+    private static void search(long seed, boolean hasTransactions, int minRuns, List<String> hardCases) {
         SplittableRandom seeds = new SplittableRandom(seed);
         Set<String> events = new HashSet<>();
-        for (int run = 0; run < Seeds.bound(20, 120) || (run < MAX_RUNS && !events.containsAll(HARD_CASES)); run++) {
-            SimulatedCluster cluster = run(seeds.split(), run % 2 == 1);
+        for (int run = 0; run < minRuns || (run < MAX_RUNS && !events.containsAll(hardCases)); run++) {
+            SimulatedCluster cluster = run(seeds.split(), run % 2 == 1, hasTransactions);
             check(cluster);
             events.addAll(cluster.events.keySet());
         }
-        assertThat(events).as("the runs reach the hard cases").containsAll(HARD_CASES);
-        return events;
+        assertThat(events).as("the runs reach the hard cases").containsAll(hardCases);
     }
 
-    private static SimulatedCluster run(SplittableRandom random, boolean failsOver) {
-        SimulatedCluster cluster = new SimulatedCluster(random);
+    private static SimulatedCluster run(SplittableRandom random, boolean failsOver, boolean hasTransactions) {
+        SimulatedCluster cluster = new SimulatedCluster(random, hasTransactions ? 2 : Dispatcher.MAX_INTENT_RECORDS);
         int stepsPerLeader = 1 << random.nextInt(3, 10);
         for (int step = 0; step < STEPS; step++) {
             if (random.nextInt(12) == 0) {
                 produce(cluster, random, step);
+            }
+            if (hasTransactions && random.nextInt(40) == 0) {
+                cluster.endTransaction();
             }
             if (random.nextInt(stepsPerLeader) == 0) {
                 cluster.elect();
@@ -80,6 +89,7 @@ class DeliverySimulationTest {
             }
         }
         cluster.hasFaults = false;
+        cluster.endTransaction();
         cluster.elect();
         cluster.expire();
         cluster.isStrict = false;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.net.delay.header.ScheduleHeaders;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ class ScheduleTest {
 
     @Test
     void aPartitionThatDoesNotAnswerHoldsUpNoOther() {
-        Dispatcher dispatcher = new Dispatcher(schedule, Trimmer.Limits.DEFAULT);
+        Dispatcher dispatcher = new Dispatcher(schedule, Trimmer.Limits.DEFAULT, () -> false);
         dispatcher.useProducerId(7);
         IntStream.range(0, 3_000).forEach(i -> produce("key" + i, T + i));
         assertThat(dispatcher.prepare(T + 3_000)).containsExactly(0, 1, 2, 3);
@@ -72,6 +73,30 @@ class ScheduleTest {
     }
 
     @Test
+    void dueRecordsAreDeliveredInOrderUpToALimitWhileNoOutcomeCanBeRead() {
+        Dispatcher dispatcher = new Dispatcher(schedule, Trimmer.Limits.DEFAULT, () -> true);
+        dispatcher.useProducerId(7);
+        IntStream.range(0, 101_000).forEach(_ -> produce("key", T));
+        dispatcher.prepare(T).forEach(partition -> dispatcher.prepared(partition, 0, T));
+        for (List<Note> intents; !(intents = dispatcher.nextBatch(0)).isEmpty(); ) {
+            apply(intents);
+            dispatcher.appended(offset);
+        }
+        dispatcher.appliedTo(offset);
+
+        List<Long> delivered = new ArrayList<>();
+        for (List<Delivery> started; !(started = dispatcher.start()).isEmpty(); ) {
+            started.getFirst().stored(delivered.size());
+            delivered.addAll(dispatcher.finished(started.getFirst(), T).delivered());
+            offset += dispatcher.nextBatch(0).size();
+            assertThat(dispatcher.start()).as("before the outcome is committed").isEmpty();
+            dispatcher.appended(offset);
+        }
+
+        assertThat(delivered).hasSize(100_500).isSorted();
+    }
+
+    @Test
     void largeRecordsOfManyPartitionsTakeTurns() {
         int partitions = 40;
         int bytes = 1 << 20;
@@ -80,7 +105,7 @@ class ScheduleTest {
         while (offset < partitions) {
             wide.apply(new LogEntry(offset++, T, null, new byte[bytes], List.of(at)));
         }
-        Dispatcher dispatcher = new Dispatcher(wide, new Trimmer.Limits(Long.MAX_VALUE, 0, 0, 0, 0));
+        Dispatcher dispatcher = new Dispatcher(wide, new Trimmer.Limits(Long.MAX_VALUE, 0, 0, 0, 0), () -> true);
         dispatcher.useProducerId(7);
 
         for (int step = 0; step < partitions; step++) {
@@ -92,7 +117,7 @@ class ScheduleTest {
             dispatcher.nextBatch(0).forEach(note -> wide.apply(entry(offset++, note.encode())));
             dispatcher.appended(offset);
             dispatcher.appliedTo(offset);
-            assertThat(wide.openIntents()).hasSizeLessThanOrEqualTo((int) (LargeRecords.MAX_BYTES / bytes));
+            assertThat(wide.openIntents().all()).hasSizeLessThanOrEqualTo((int) (LargeRecords.MAX_BYTES / bytes));
         }
 
         assertThat(wide.waitingCount()).isZero();

@@ -60,18 +60,23 @@ final class SimulatedCluster {
     boolean isStrict = true;
 
     private final SplittableRandom random;
+    private final int maxIntentRecords;
     private final List<Node> nodes = new ArrayList<>();
     private final List<Leader> leaders = new ArrayList<>();
 
     /** Requests on their way, whose senders have given up on them. */
     private final List<Runnable> lateRequests = new ArrayList<>();
 
+    /** The offset from which an open transaction hides the log. */
+    private int stableOffset = Integer.MAX_VALUE;
+
     private int logStart;
     private int endAtLastTrim;
     private int cluster;
     private long nextProducerId;
 
-    SimulatedCluster(SplittableRandom random) {
+    SimulatedCluster(SplittableRandom random, int maxIntentRecords) {
+        this.maxIntentRecords = maxIntentRecords;
         this.random = random;
         Stream.generate(Node::new).limit(3).forEach(nodes::add);
         elect();
@@ -94,6 +99,13 @@ final class SimulatedCluster {
             count(note.getClass().getSimpleName());
             append(null, note.encode(), new RecordHeader(Note.HEADER, null));
         }
+    }
+
+    /** Ends the oldest transaction. Another one may have begun in the meantime. */
+    void endTransaction() {
+        stableOffset = !hasFaults || fails(4)
+                ? Integer.MAX_VALUE
+                : random.nextInt(Math.min(stableOffset, log.size()), log.size() + 1);
     }
 
     /** Elects a leader. The two before it go on. */
@@ -205,7 +217,8 @@ final class SimulatedCluster {
     private final class Leader {
         private final Node node = nodes.get(random.nextInt(nodes.size()));
         private final Schedule schedule = new Schedule(new MemoryStore(), PARTITIONS, true);
-        private final Dispatcher dispatcher = new Dispatcher(schedule, LIMITS);
+        private final Dispatcher dispatcher =
+                new Dispatcher(schedule, LIMITS, () -> stableOffset < log.size(), maxIntentRecords);
         private final List<Runnable> pending = new ArrayList<>();
         private final String lineage = "cluster " + cluster;
         private int position = logStart;
@@ -223,7 +236,7 @@ final class SimulatedCluster {
             } else if (!pending.isEmpty() && random.nextInt(3) > 0) {
                 pending.remove(random.nextInt(pending.size())).run();
             } else {
-                read(random.nextInt(8));
+                read(Math.min(random.nextInt(8), stableOffset - position));
                 decide();
             }
         }
@@ -272,7 +285,12 @@ final class SimulatedCluster {
             if (dispatcher.needsProducerId()) {
                 dispatcher.useProducerId(nextProducerId++);
             }
-            dispatcher.start().forEach(this::goOn);
+            for (Delivery delivery : dispatcher.start()) {
+                if (schedule.openIntents().after(delivery.writer()).isPresent()) {
+                    count(delivery.next() instanceof Delivery.Step.Scan ? "inherited queue" : "queue");
+                }
+                goOn(delivery);
+            }
             for (int partition : dispatcher.prepare(node.nowMs())) {
                 long end = partitions.get(partition).highWatermark;
                 pending.add(() -> dispatcher.prepared(partition, end, node.nowMs()));
