@@ -31,7 +31,7 @@ class ArchitectureTest {
             assembly    | node            | node.data node.settings node.rules api http metrics health backup schema
                         |                 | share transaction kafka storage config client telemetry security.access
                         |                 | security.login security.quota proto raft tls (root) node.recovery balance offsets
-                        |                 | link.report link delay find
+                        |                 | link.report link delay find clock
                         | node.container  | node.data node.settings text
                         | node.recovery   | node.data node.settings health kafka config client security.access raft (root) topic
                         | node.data       | node.settings config raft (root)
@@ -39,7 +39,7 @@ class ArchitectureTest {
                         | node.rules      |
             handlers    | api             | health schema share kafka storage config client telemetry security.access
                         |                 | security.login security.quota text frame (root) balance offsets link.status mirror
-                        |                 | delay delay.intake
+                        |                 | delay delay.intake clock
                         | http            | metrics health schema share topic kafka config client manual telemetry
                         |                 | security.access security.login text proto tls (root) schema.rules
                         |                 | schema.format balance link.status link.message link.failover find security.quota
@@ -49,8 +49,8 @@ class ArchitectureTest {
                         | find            | schema kafka client security.access security.login security.quota text (root)
                         |                 | schema.rules schema.format backup config
                         | backup          | kafka storage config client security.access (root)
-                        | delay           | topic kafka config client delay.header (root)
-                        | delay.intake    | schema kafka config delay.header text
+                        | delay           | topic kafka config client delay.header (root) delay.intake clock
+                        | delay.intake    | schema kafka config delay.header text clock
                         | schema          | topic kafka mirror config security.access (root) schema.cache schema.rules
                         |                 | schema.format
                         | share           | topic kafka config
@@ -68,7 +68,7 @@ class ArchitectureTest {
                         | link.status     | kafka config client text link.report
             topics      | topic           | kafka storage config client (root)
             connections | kafka           | config client telemetry security.access security.login security.quota text
-                        |                 | proto frame tls (root) offsets link.report link.message
+                        |                 | proto frame tls (root) offsets link.report link.message clock
             copies      | mirror          | compare config client text (root)
                         | compare         | client (root)
                         | link.source     | client link.report (root)
@@ -76,6 +76,7 @@ class ArchitectureTest {
             support     | storage         | config (root)
                         | offsets         | (root)
                         | config          | security.login text
+                        | clock           | client
                         | client          | text schema.format
                         | delay.header    | text
                         | manual          |

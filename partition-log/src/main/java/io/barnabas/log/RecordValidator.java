@@ -26,6 +26,11 @@ public interface RecordValidator extends RecordInspector {
         }
     };
 
+    /** Returns the time of day for the batch, given this node's. With {@code LogAppendTime}, it becomes the timestamp. */
+    default long appendTimeMs(long systemMs) {
+        return systemMs;
+    }
+
     /** Whether the batch is known to be valid without asking for the {@link #verdict}. Must not block. */
     boolean isAccepted();
 

@@ -137,7 +137,11 @@ final class AppendIntake {
             long unpackedBytes,
             BufferSupplier buffers) {
         return BatchIntake.settle(
-                framed, config, clockMs.getAsLong(), new RecordStream.Limits(unpackedBytes, buffers), validator);
+                framed,
+                config,
+                validator.appendTimeMs(clockMs.getAsLong()),
+                new RecordStream.Limits(unpackedBytes, buffers),
+                validator);
     }
 
     private static BatchCheck unreadable(UnreadableRecordsException e) {

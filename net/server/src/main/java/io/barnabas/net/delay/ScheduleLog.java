@@ -4,8 +4,11 @@ import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.ProducerContext;
+import io.barnabas.log.RecordValidator;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.net.client.CopiedBatches;
+import io.barnabas.net.clock.ClusterClock;
+import io.barnabas.net.delay.intake.ClusterTimestamp;
 import io.barnabas.net.delay.rules.Note;
 import io.barnabas.net.delay.rules.Schedule;
 import io.barnabas.net.topic.PartitionReader;
@@ -28,10 +31,12 @@ final class ScheduleLog {
     private final Term term;
     private final PartitionReplica replica;
     private final DecompressionBudget budget;
+    private final ClusterClock clock;
     private final Schedule schedule;
     private long position;
 
-    ScheduleLog(Term term, DecompressionBudget budget, Schedule schedule) {
+    ScheduleLog(Term term, DecompressionBudget budget, ClusterClock clock, Schedule schedule) {
+        this.clock = clock;
         this.term = term;
         this.replica = term.replica();
         this.budget = budget;
@@ -99,6 +104,7 @@ final class ScheduleLog {
                 MemoryRecords.withRecords(Compression.NONE, records).buffer(),
                 PartitionReplica.Acks.MAJORITY,
                 ProducerContext.inEpoch(term.epoch()),
+                new ClusterTimestamp(clock, _ -> RecordValidator.NONE),
                 () -> {});
     }
 

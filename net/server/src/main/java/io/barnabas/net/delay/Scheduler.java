@@ -1,5 +1,7 @@
 package io.barnabas.net.delay;
 
+import static io.barnabas.net.clock.ClusterClock.elapsedMs;
+
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.DecompressionBudget;
@@ -29,7 +31,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,16 +49,11 @@ final class Scheduler {
     private static final long RESTART_MS = 5_000;
     private static final int MAX_QUESTIONS = 64;
 
-    /**
-     * The parts that all schedulers of a node share.
-     *
-     * @param clock the time by which records are due
-     */
+    /** The parts that all schedulers of a node share. */
     record Shared(
             Broker broker,
             DecompressionBudget budget,
             ProducerIds producerIds,
-            LongSupplier clock,
             Path directory,
             RocksStore.Memory memory) {}
 
@@ -92,8 +88,9 @@ final class Scheduler {
         this.thread = Thread.ofVirtual().name("scheduler-" + name).unstarted(this::run);
     }
 
-    static long elapsedMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    /** The time by which records are due. */
+    private long nowMs() {
+        return shared.broker().clock().now().earliestMs();
     }
 
     void start() {
@@ -168,7 +165,8 @@ final class Scheduler {
         try (RocksStore store =
                 new RocksStore(shared.directory().resolve(term.scheduleId().toString()), shared.memory())) {
             Schedule schedule = new Schedule(store, term.partitions(), takesOver);
-            ScheduleLog log = new ScheduleLog(term, shared.budget(), schedule);
+            ScheduleLog log =
+                    new ScheduleLog(term, shared.budget(), shared.broker().clock(), schedule);
             catchUp(log, schedule);
             if (!schedule.lineage().equals(term.lineage())) {
                 if (!takesOver && log.position() > 0) {
@@ -216,7 +214,8 @@ final class Scheduler {
     }
 
     private void catchUp(ScheduleLog log, Schedule schedule) throws InterruptedException {
-        for (long end = term.replica().offsets().logEndOffset(); log.position() < end; ) {
+        for (long end = term.replica().offsets().logEndOffset();
+                log.position() < end || !shared.broker().clock().isKnown(); ) {
             pause(read(log) ? 0 : RETRY_MS);
             publish(log, schedule);
         }
@@ -238,7 +237,7 @@ final class Scheduler {
 
     private void takeOver(ScheduleLog log, Schedule schedule) throws IOException, InterruptedException {
         Takeover takeover = new Takeover(schedule, term.lineage());
-        OptionalLong fromMs = takeover.scanFromMs(shared.clock().getAsLong());
+        OptionalLong fromMs = takeover.scanFromMs(nowMs());
         for (int partition = 0; fromMs.isPresent() && partition < term.partitions(); partition++) {
             target.scan(takeover, partition, fromMs.getAsLong());
         }
@@ -272,14 +271,13 @@ final class Scheduler {
         for (Delivery delivery : dispatcher.start()) {
             inBackground(() -> {
                 target.deliver(delivery);
-                return () ->
-                        finished(dispatcher.finished(delivery, shared.clock().getAsLong()));
+                return () -> finished(dispatcher.finished(delivery, nowMs()));
             });
         }
-        for (int partition : dispatcher.prepare(shared.clock().getAsLong())) {
+        for (int partition : dispatcher.prepare(nowMs())) {
             inBackground(() -> {
                 long end = target.endOffset(partition);
-                return () -> dispatcher.prepared(partition, end, shared.clock().getAsLong());
+                return () -> dispatcher.prepared(partition, end, nowMs());
             });
         }
         List<Note> notes = dispatcher.nextBatch(elapsedMs());
@@ -296,7 +294,7 @@ final class Scheduler {
         if (hasRead || answers || dispatcher.hasWork(elapsedMs())) {
             return 0;
         }
-        long nowMs = shared.clock().getAsLong();
+        long nowMs = nowMs();
         return Math.clamp(dispatcher.nextDueMs(), nowMs, nowMs + (dispatcher.needsProducerId() ? 10 : TICK_MS)) - nowMs;
     }
 
@@ -401,9 +399,7 @@ final class Scheduler {
             return;
         }
         // Records that cannot be read yet may be due.
-        long overdueMs = isLoaded
-                ? Math.max(schedule.overdueMs(shared.clock().getAsLong()), elapsedMs - advancedMs)
-                : elapsedMs - begunMs;
+        long overdueMs = isLoaded ? Math.max(schedule.overdueMs(nowMs()), elapsedMs - advancedMs) : elapsedMs - begunMs;
         String obstacle = log.isBehindTransaction()
                 ? "a transaction is open in " + name + " at offset " + log.position()
                 : !logError.isEmpty()

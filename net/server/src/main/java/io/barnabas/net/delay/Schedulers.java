@@ -9,7 +9,6 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.delay.rules.Listing;
 import io.barnabas.net.delay.rules.Place;
-import io.barnabas.net.delay.rules.SteadyClock;
 import io.barnabas.net.kafka.Broker;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -98,18 +96,12 @@ public final class Schedulers implements AutoCloseable {
     }
 
     private void supervise() {
-        SteadyClock clock = new SteadyClock();
-        LongSupplier nowMs = () -> {
-            synchronized (clock) {
-                return clock.nowMs(System.currentTimeMillis(), Scheduler.elapsedMs());
-            }
-        };
+        ClockPoll clocks = new ClockPoll(broker);
         UnopenedSchedules unopened = new UnopenedSchedules(broker);
         try (RocksStore.Memory memory = new RocksStore.Memory()) {
-            Scheduler.Shared shared = new Scheduler.Shared(broker, budget, producerIds, nowMs, directory, memory);
+            Scheduler.Shared shared = new Scheduler.Shared(broker, budget, producerIds, directory, memory);
             while (goesOn()) {
-                // A follower reads the clock too, so that it knows of a jump when it takes over.
-                long _ = nowMs.getAsLong();
+                clocks.run();
                 scheduleTopics(broker.quorum().image())
                         .filter(topic -> !isClosed && !running.containsKey(topic.id()))
                         .flatMap(topic -> Term.of(broker, topic.id()).stream())
@@ -146,6 +138,7 @@ public final class Schedulers implements AutoCloseable {
             if (running.isEmpty()
                     && (isClosed
                             || scheduleTopics(broker.quorum().image()).findAny().isEmpty())) {
+                broker.clock().suspend();
                 supervisor = null;
             }
             return supervisor != null;

@@ -2,6 +2,7 @@ package io.barnabas.net.delay;
 
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.LogConfig;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.config.TopicConfigs;
@@ -115,8 +116,7 @@ final class Target {
 
     private void send(Delivery delivery, Delivery.Step.Send send) throws IOException {
         Note.Writer writer = delivery.writer();
-        // The time of delivery suits the topic's retention and its limits for timestamps, whatever the delay was.
-        long nowMs = System.currentTimeMillis();
+        long nowMs = timestampMs(writer.partition());
         SimpleRecord[] records = send.records().stream()
                 .map(record -> new SimpleRecord(
                         nowMs,
@@ -147,6 +147,23 @@ final class Target {
             }
             throw new IOException(Causes.message(e), e);
         }
+    }
+
+    /**
+     * Returns the time of delivery, which suits the topic's retention whatever the delay was. If the partition's leader would
+     * reject that timestamp because its own clock is wrong, returns the time of that clock.
+     */
+    private long timestampMs(int partition) throws IOException {
+        long nowMs = broker.clock().now().latestMs();
+        long leaderMs =
+                broker.clock().systemMsOf(broker.leaderOf(topicId, partition).leader());
+        if (nowMs == leaderMs) {
+            return nowMs;
+        }
+        LogConfig.Timestamps limits = TopicConfigs.resolve(
+                        topic().configs(), broker.nodeSettings().inForce())
+                .timestamps();
+        return nowMs - leaderMs > limits.afterMaxMs() || leaderMs - nowMs > limits.beforeMaxMs() ? leaderMs : nowMs;
     }
 
     private void scan(Delivery delivery, long from) throws IOException {

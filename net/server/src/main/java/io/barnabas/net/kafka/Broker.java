@@ -6,6 +6,7 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.net.client.ScheduleCondition;
 import io.barnabas.net.client.StorageCondition;
+import io.barnabas.net.clock.ClusterClock;
 import io.barnabas.net.config.NodeSettings;
 import io.barnabas.net.link.report.LinkReporters;
 import io.barnabas.net.offsets.OffsetsView;
@@ -78,6 +79,11 @@ public interface Broker {
     /** The conditions of the schedule topics that this node leads, by name. Their schedulers keep the map current. */
     default Map<String, ScheduleCondition> schedules() {
         return new HashMap<>();
+    }
+
+    /** The time on which the nodes agree. It is known only while the cluster has schedule topics. */
+    default ClusterClock clock() {
+        return new ClusterClock();
     }
 
     /** The node settings that handlers need. */

@@ -9,6 +9,7 @@ import io.barnabas.metadata.group.NodeGroupCoordinator;
 import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.balance.Balancer;
+import io.barnabas.net.clock.ClusterClock;
 import io.barnabas.net.config.GroupConfigs;
 import io.barnabas.net.http.Router;
 import io.barnabas.net.kafka.ApiTable;
@@ -148,6 +149,7 @@ final class ClientParts {
                 new ClientReports(),
                 new LinkReporters(),
                 new ConcurrentHashMap<>(),
+                new ClusterClock(),
                 host,
                 new StorageConditions(quorum, context.storage(), host),
                 cluster::isCutOff,

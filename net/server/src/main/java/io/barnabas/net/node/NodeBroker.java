@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.net.client.ScheduleCondition;
 import io.barnabas.net.client.StorageCondition;
+import io.barnabas.net.clock.ClusterClock;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.BrokerSettings;
 import io.barnabas.net.kafka.Peers;
@@ -34,6 +35,7 @@ record NodeBroker(
         ClientReports reports,
         LinkReporters linkReporters,
         Map<String, ScheduleCondition> schedules,
+        ClusterClock clock,
         PartitionHost partitions,
         StorageConditions storageConditions,
         BooleanSupplier cutOff,

@@ -7,6 +7,7 @@ import io.barnabas.net.client.NodeRelease;
 import io.barnabas.net.kafka.Api;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.kafka.PeerRequests;
 import io.barnabas.net.kafka.RequestContext;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
 
     private static final short OLDEST = 0;
     private static final short NEWEST = 5;
+    private static final short FIRST_VERSION_WITH_TAGS = 3;
 
     /** Clients that ask with an older version (kafka-clients 3.3 to 3.7) fail on a feature whose lowest version is 0. */
     private static final short FIRST_VERSION_WITH_FEATURES_FROM_ZERO = 4;
@@ -67,6 +69,9 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestDa
         NodeRelease.tell(request, response);
         if (NodeContact.isRequested(request)) {
             addContact(context, response);
+        }
+        if (PeerRequests.isFromPeer(context) && context.apiVersion() >= FIRST_VERSION_WITH_TAGS) {
+            broker.clock().addTo(response);
         }
         return CompletableFuture.completedFuture(response.setApiKeys(all));
     }

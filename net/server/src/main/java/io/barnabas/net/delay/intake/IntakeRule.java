@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.clock.rules.ClusterTime;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.delay.header.ScheduleHeaders;
 import io.barnabas.net.delay.header.ScheduleRequest;
@@ -68,7 +69,8 @@ interface IntakeRule {
      *
      * @param node the node's settings
      */
-    static IntakeRule ofSchedule(MetadataImage image, TopicInfo target, Map<String, String> node, long nowMs) {
+    static IntakeRule ofSchedule(MetadataImage image, TopicInfo target, Map<String, String> node, ClusterTime time) {
+        long nowMs = time.latestMs();
         LogConfig config = TopicConfigs.resolve(target.configs(), node);
         long maxDelayMs = TopicConfigs.DELAY_MAX_MS.in(target.configs());
         boolean isOpen = ScheduleTopics.isEnabled(target) && !config.isCopy();
@@ -90,6 +92,10 @@ interface IntakeRule {
             when !image.has(FeatureLevels.Feature.FRACTIONAL_DELAYS) && ScheduleHeaders.hasFractionalDelay(headers) ->
                 Optional.of(ScheduleHeaders.AFTER + " must be a whole number of milliseconds until all nodes run this"
                         + " release: run 'barnabas upgrade finish'");
+            case ScheduleRequest.Deliver _
+            when time.isDisputed()
+                    && headers.stream().anyMatch(header -> header.key().equals(ScheduleHeaders.AFTER)) ->
+                Optional.of(ScheduleHeaders.AFTER + " needs the current time, but " + time.dispute());
             case ScheduleRequest.Deliver deliver
             when deliver.dueMs() > nowMs && deliver.dueMs() - nowMs > maxDelayMs ->
                 Optional.of("it is due at " + Instant.ofEpochMilli(deliver.dueMs()) + ", and "

@@ -36,11 +36,13 @@ public final class ScheduleIntake implements RecordValidator {
         MetadataImage image = broker.quorum().image();
         if (ScheduleTopics.isSchedule(topic)) {
             Optional<TopicInfo> target = ScheduleTopics.targetOf(image, topic);
-            IntakeRule rule = target.map(one -> IntakeRule.ofSchedule(
-                            image, one, broker.nodeSettings().inForce(), System.currentTimeMillis()))
-                    .orElse((_, _, _, _) ->
-                            Optional.of("the topic of schedule topic '" + topic.name() + "' does not exist"));
-            return new ScheduleIntake(rule, schemas, target.orElse(topic));
+            return new ClusterTimestamp(broker.clock(), time -> {
+                IntakeRule rule = target.map(one -> IntakeRule.ofSchedule(
+                                image, one, broker.nodeSettings().inForce(), time))
+                        .orElse((_, _, _, _) ->
+                                Optional.of("the topic of schedule topic '" + topic.name() + "' does not exist"));
+                return new ScheduleIntake(rule, schemas, target.orElse(topic));
+            });
         }
         if (ScheduleTopics.isEnabled(topic)) {
             return new ScheduleIntake(IntakeRule.ofTarget(image, topic), schemas, topic);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.clock.rules.ClusterTime;
 import io.barnabas.net.delay.header.ScheduleHeaders;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,16 @@ class IntakeRuleTest {
     private static final TopicInfo ORDERS =
             new TopicInfo(new UUID(1, 1), "orders", TreePVector.empty(), Map.of(ScheduleTopics.ENABLE, "true"));
 
+    private ClusterTime time = new ClusterTime(NOW, NOW, 0);
+
+    @Test
+    void onlyADurationIsRejectedWhileTheClocksHaveNoMajority() {
+        time = new ClusterTime(NOW - 60_000, NOW, 60_000);
+        assertThat(refusal(9, ScheduleHeaders.AFTER, "1s")).contains("differ by 60 s");
+        assertThat(refusal(9, ScheduleHeaders.AT, Long.toString(NOW))).isEmpty();
+        assertThat(refusal(9, ScheduleHeaders.CANCEL, "")).isEmpty();
+    }
+
     @Test
     void aDelayThatAnEarlierReleaseWouldSkipIsRejectedUntilTheUpgradeIsFinished() {
         assertThat(refusal(8, ScheduleHeaders.AFTER, "+PT1.0001S")).contains("upgrade finish");
@@ -29,7 +40,7 @@ class IntakeRuleTest {
     }
 
     private String refusal(int level, String header, String value) {
-        return IntakeRule.ofSchedule(MetadataImage.EMPTY.withFeatureLevel(level), ORDERS, Map.of(), NOW)
+        return IntakeRule.ofSchedule(MetadataImage.EMPTY.withFeatureLevel(level), ORDERS, Map.of(), time)
                 .refusal(List.of(new RecordHeader(header, Utils.utf8(value))), true, 100, 1)
                 .orElse("");
     }

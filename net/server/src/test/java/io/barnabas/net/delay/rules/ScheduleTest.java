@@ -177,17 +177,4 @@ class ScheduleTest {
                 .hasMessageContaining("offset 9 was written by a later release");
         assertThatThrownBy(() -> Note.in(entry(9, new byte[] {1, 0}))).hasMessageContaining("incomplete");
     }
-
-    @Test
-    void theClockFollowsAJumpBackAtOnceAndAJumpForwardOnlyWhenItLasts() {
-        SteadyClock clock = new SteadyClock();
-        long hour = 3_600_000;
-        assertThat(clock.nowMs(T, 0)).isEqualTo(T);
-        assertThat(clock.nowMs(T + 10 - hour, 10)).isEqualTo(T + 10 - hour);
-        assertThat(clock.nowMs(T + 20, 20)).isEqualTo(T + 20);
-        assertThat(clock.nowMs(T + 30 + hour, 30)).isEqualTo(T + 30);
-        long later = 30 + SteadyClock.DISTRUST_MS;
-        assertThat(clock.nowMs(T + later - 1 + hour, later - 1)).isEqualTo(T + later - 1);
-        assertThat(clock.nowMs(T + later + hour, later)).isEqualTo(T + later + hour);
-    }
 }

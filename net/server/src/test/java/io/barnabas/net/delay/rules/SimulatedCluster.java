@@ -3,6 +3,7 @@ package io.barnabas.net.delay.rules;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.rules.SequenceCheck;
+import io.barnabas.net.clock.rules.SteadyClock;
 import io.barnabas.net.delay.header.ScheduleHeaders;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
-package io.barnabas.net.delay.rules;
+package io.barnabas.net.clock.rules;
 
 /**
- * The time of day by which records are due. It is never ahead of the system's clock. When that clock jumps forward, this one goes
+ * One node's time of day, guarded against jumps. It is never ahead of the system's clock. When that clock jumps forward, this one goes
  * on by the monotonic clock, and follows only if the jump has lasted for five minutes: a short error then delivers nothing early,
  * and a correction makes records late for a while. Not for several threads at once.
  */
