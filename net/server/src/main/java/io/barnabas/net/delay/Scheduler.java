@@ -11,7 +11,6 @@ import io.barnabas.metadata.ProducerIds;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
-import io.barnabas.net.client.ScheduleCondition;
 import io.barnabas.net.delay.rules.Delivery;
 import io.barnabas.net.delay.rules.Dispatcher;
 import io.barnabas.net.delay.rules.Listing;
@@ -73,10 +72,7 @@ final class Scheduler {
     private volatile boolean isLoaded;
 
     // For the scheduler's thread only.
-    private long delivered;
-    private long publishedMs = begunMs - TICK_MS;
-    private long advancedMs = begunMs;
-    private String logError = "";
+    private final ConditionReporter reporter;
     private boolean isTrimming;
     private long carriedTo = -1;
 
@@ -85,6 +81,7 @@ final class Scheduler {
         this.term = term;
         this.name = term.replica().topic();
         this.target = new Target(shared.broker(), term.targetId(), shared.budget(), this::isActive);
+        this.reporter = new ConditionReporter(shared.broker(), term, target);
         this.thread = Thread.ofVirtual().name("scheduler-" + name).unstarted(this::run);
     }
 
@@ -153,7 +150,7 @@ final class Scheduler {
     private void fail(Exception failure) throws InterruptedException {
         if (isActive()) {
             LOG.warn("{}: delivery is paused; rebuilding the index in 5 s", name, failure);
-            shared.broker().schedules().put(name, ScheduleCondition.failed(delivered, Causes.message(failure)));
+            reporter.failed(Causes.message(failure));
         }
         for (long untilMs = elapsedMs() + RESTART_MS; elapsedMs() < untilMs; ) {
             pause(RETRY_MS);
@@ -180,7 +177,7 @@ final class Scheduler {
                     schedule.waitingCount(),
                     elapsedMs() - begunMs);
             isLoaded = true;
-            publishedMs -= TICK_MS;
+            reporter.loaded();
             Dispatcher dispatcher = new Dispatcher(schedule, Trimmer.Limits.DEFAULT, this::queuesIntents);
             while (true) {
                 pause(step(log, schedule, dispatcher));
@@ -217,20 +214,19 @@ final class Scheduler {
         for (long end = term.replica().offsets().logEndOffset();
                 log.position() < end || !shared.broker().clock().isKnown(); ) {
             pause(read(log) ? 0 : RETRY_MS);
-            publish(log, schedule);
+            reporter.publish(log, schedule);
         }
     }
 
     private boolean read(ScheduleLog log) {
         try {
             boolean hasRead = log.applyNext();
-            if (hasRead || log.position() >= term.replica().offsets().highWatermark()) {
-                advancedMs = elapsedMs();
+            if (hasRead) {
+                reporter.logError("");
             }
-            logError = hasRead ? "" : logError;
             return hasRead;
         } catch (IOException e) {
-            logError = name + " cannot be read: " + Causes.message(e);
+            reporter.logError(name + " cannot be read: " + Causes.message(e));
             return false;
         }
     }
@@ -246,8 +242,8 @@ final class Scheduler {
                 if (isFinal(refused)) {
                     throw new IOException(refused.message());
                 }
-                logError = name + " rejects writes: " + refused.message();
-                publish(log, schedule);
+                reporter.logError(name + " rejects writes: " + refused.message());
+                reporter.publish(log, schedule);
                 pause(RETRY_MS);
             }
         }
@@ -290,7 +286,7 @@ final class Scheduler {
         if (question != null && answers) {
             question.answer().completeAsync(() -> question.query().apply(schedule), Runnable::run);
         }
-        publish(log, schedule);
+        reporter.publish(log, schedule);
         if (hasRead || answers || dispatcher.hasWork(elapsedMs())) {
             return 0;
         }
@@ -299,7 +295,7 @@ final class Scheduler {
     }
 
     private void finished(Note.Outcome outcome) {
-        delivered += outcome.delivered().size();
+        reporter.delivered(outcome.delivered().size());
         if (!outcome.refused().isEmpty()) {
             LOG.warn(
                     "{}: the topic has rejected {} records of partition {}, which remain scheduled: {}",
@@ -324,7 +320,7 @@ final class Scheduler {
                                 name,
                                 refused.message());
                     } else if (outcome instanceof AppendOutcome.Refused refused) {
-                        logError = name + " rejects writes: " + refused.message();
+                        reporter.logError(name + " rejects writes: " + refused.message());
                         inBackground(() -> {
                             Thread.sleep(RETRY_MS);
                             return () -> append(log, dispatcher, notes);
@@ -391,32 +387,5 @@ final class Scheduler {
     private void post(Runnable result) {
         results.add(result);
         wake.release();
-    }
-
-    private void publish(ScheduleLog log, Schedule schedule) {
-        long elapsedMs = elapsedMs();
-        if (elapsedMs - publishedMs < TICK_MS) {
-            return;
-        }
-        // Records that cannot be read yet may be due.
-        long overdueMs = isLoaded ? Math.max(schedule.overdueMs(nowMs()), elapsedMs - advancedMs) : elapsedMs - begunMs;
-        String obstacle = log.isBehindTransaction()
-                ? "a transaction is open in " + name + " at offset " + log.position()
-                : !logError.isEmpty()
-                        ? logError
-                        : target.error().orElse(isLoaded ? "" : "the leader is loading the schedule");
-        shared.broker()
-                .schedules()
-                .put(
-                        name,
-                        new ScheduleCondition(
-                                schedule.waitingCount(),
-                                schedule.refusedCount(),
-                                delivered,
-                                overdueMs,
-                                false,
-                                obstacle));
-        // Counted from here, so that a slow report leaves time for deliveries.
-        publishedMs = elapsedMs();
     }
 }

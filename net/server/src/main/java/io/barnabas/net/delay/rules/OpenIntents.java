@@ -51,6 +51,14 @@ final class OpenIntents {
                         .limit(1));
     }
 
+    /** Returns the number of records in the intents that are not completed. */
+    int remainingRecords() {
+        return all().stream()
+                .filter(intent -> !completed.contains(intent.writer()))
+                .mapToInt(intent -> intent.ids().size())
+                .sum();
+    }
+
     /** Returns the intent that is queued directly behind that of a writer. */
     Optional<Note.Intent> after(Note.Writer writer) {
         return from(writer).skip(1).findFirst();

@@ -235,6 +235,15 @@ public final class Schedule {
         return overdueMs;
     }
 
+    /** Counts the records that are due and not delivered, up to a limit. */
+    public int dueCount(long nowMs, int limit) {
+        int count = open.remainingRecords();
+        for (int partition = 0; partition < waiting.partitions() && count < limit; partition++) {
+            count += waiting.due(partition, nowMs, limit - count).size();
+        }
+        return Math.min(count, limit);
+    }
+
     /** Returns the page of waiting records behind a place: of one key, or of all. */
     public Listing list(byte @Nullable [] key, Place after, int limit) {
         TreeMap<Place, Long> first = new TreeMap<>();

@@ -20,7 +20,9 @@ final class ScheduleFindings {
         new TreeMap<>(reports)
                 .forEach((node, report) -> new TreeMap<>(report.schedules()).forEach((name, condition) -> {
                     String topic = ScheduleTopics.targetName(name).orElse(name);
-                    if (condition.hasFailed() || condition.overdueMs() >= MAX_OVERDUE_MS) {
+                    if (condition.hasFailed()
+                            || condition.overdueMs() >= MAX_OVERDUE_MS
+                            || condition.backlog() >= ScheduleCondition.MAX_BACKLOG) {
                         findings.add(new Finding(
                                 Severity.WARNING,
                                 Finding.Kind.DELIVERY_OVERDUE,
@@ -49,6 +51,9 @@ final class ScheduleFindings {
     private static String overdue(String topic, ScheduleCondition condition) {
         return "The delivery of scheduled records to topic " + topic
                 + (condition.hasFailed() ? " has stopped" : " is " + condition.overdueMs() / 1_000 + " s behind")
+                + (condition.backlog() == 0
+                        ? ""
+                        : ", with at least " + Words.count(condition.backlog(), "record") + " overdue")
                 + (condition.obstacle().isEmpty()
                         ? ""
                         : ": " + condition.obstacle().replaceFirst("\\.$", ""))

@@ -84,6 +84,8 @@ class ScheduleTest {
         }
         dispatcher.appliedTo(offset);
 
+        assertThat(schedule.dueCount(T, 1_000)).isEqualTo(1_000);
+
         List<Long> delivered = new ArrayList<>();
         for (List<Delivery> started; !(started = dispatcher.start()).isEmpty(); ) {
             started.getFirst().stored(delivered.size());
@@ -94,6 +96,7 @@ class ScheduleTest {
         }
 
         assertThat(delivered).hasSize(100_500).isSorted();
+        assertThat(schedule.dueCount(T, 1_000)).isEqualTo(500);
     }
 
     @Test

@@ -14,19 +14,27 @@ class ScheduleFindingsTest {
     }
 
     @Test
+    void aBacklogIsReportedSoonerThanSingleRecords() {
+        assertThat(findings(new ScheduleCondition(5_000, 0, 9, 12_000, 1_000, false, "")))
+                .extracting(Finding::text)
+                .containsExactly(
+                        "The delivery of scheduled records to topic orders is 12 s behind, with at least 1000 records overdue.");
+    }
+
+    @Test
     void aShortDelayIsNoFinding() {
-        assertThat(findings(new ScheduleCondition(5, 0, 9, 29_999, false, "the leader loads the schedule")))
+        assertThat(findings(new ScheduleCondition(5, 0, 9, 29_999, 999, false, "the leader loads the schedule")))
                 .isEmpty();
     }
 
     @Test
     void overdueAndRefusedRecordsAreReportedWithTheirTopicAndCause() {
-        assertThat(findings(new ScheduleCondition(5, 2, 9, 45_000, false, "a transaction is open")))
+        assertThat(findings(new ScheduleCondition(5, 2, 9, 45_000, 0, false, "a transaction is open")))
                 .extracting(Finding::text)
                 .containsExactly(
                         "The delivery of scheduled records to topic orders is 45 s behind: a transaction is open.",
                         "Topic orders has rejected 2 scheduled records.");
-        assertThat(findings(new ScheduleCondition(0, 0, 9, 0, true, "the index has failed")))
+        assertThat(findings(ScheduleCondition.failed(9, "the index has failed")))
                 .extracting(Finding::text)
                 .containsExactly(
                         "The delivery of scheduled records to topic orders has stopped: the index has failed.");
