@@ -18,7 +18,7 @@ import org.pcollections.TreePMap;
 /** The state of the registry: the records of {@code _schemas} up to some offset, applied in order. Immutable. */
 public final class RegistryImage {
     public static final RegistryImage EMPTY =
-            new RegistryImage(SchemaIndex.EMPTY, TreePMap.empty(), HashTreePMap.empty(), 0);
+            new RegistryImage(SchemaIndex.EMPTY, TreePMap.empty(), HashTreePMap.empty(), 0, WriteSequence.NONE);
 
     /** Bytes of heap for a byte of JSON that is held as a tree or in indexes, as an estimate. */
     private static final int TREE_FACTOR = 10;
@@ -27,6 +27,7 @@ public final class RegistryImage {
     private final PSortedMap<String, Stored> records;
     private final PMap<String, Integer> maxIds;
     private final long bytes;
+    private final WriteSequence lastWrite;
 
     /**
      * The newest record of a key.
@@ -37,11 +38,16 @@ public final class RegistryImage {
     private record Stored(PSet<String> keys, Optional<ObjectNode> value, long bytes) {}
 
     private RegistryImage(
-            SchemaIndex schemas, PSortedMap<String, Stored> records, PMap<String, Integer> maxIds, long bytes) {
+            SchemaIndex schemas,
+            PSortedMap<String, Stored> records,
+            PMap<String, Integer> maxIds,
+            long bytes,
+            WriteSequence lastWrite) {
         this.schemas = schemas;
         this.records = records;
         this.maxIds = maxIds;
         this.bytes = bytes;
+        this.lastWrite = lastWrite;
     }
 
     /**
@@ -52,6 +58,32 @@ public final class RegistryImage {
      */
     public RegistryImage apply(byte[] key, byte @Nullable [] value, long timestampMs) throws IOException {
         ObjectNode fields = Json.parse(key);
+        Optional<WriteSequence> write = WriteSequence.of(fields);
+        // A tombstone repeats the key of the record that it deletes.
+        if (write.isEmpty() || value == null) {
+            return apply(fields, key, value, timestampMs);
+        }
+        if (write.get().hasLostTo(lastWrite)) {
+            return withLostKey(fields, key);
+        }
+        return new RegistryImage(schemas, records, maxIds, bytes, write.get()).apply(fields, key, value, timestampMs);
+    }
+
+    /** Notes the key of a lost write, so that a deletion removes it together with the winner. */
+    private RegistryImage withLostKey(ObjectNode fields, byte[] key) {
+        String canonical = RecordKeys.canonical(fields).orElse("");
+        Stored winner = records.get(canonical);
+        if (winner == null) {
+            return this;
+        }
+        long size = 2L * key.length;
+        Stored both = new Stored(
+                winner.keys().plus(new String(key, StandardCharsets.UTF_8)), winner.value(), winner.bytes() + size);
+        return new RegistryImage(schemas, records.plus(canonical, both), maxIds, bytes + size, lastWrite);
+    }
+
+    private RegistryImage apply(ObjectNode fields, byte[] key, byte @Nullable [] value, long timestampMs)
+            throws IOException {
         Optional<ObjectNode> json = value == null ? Optional.empty() : Optional.of(Json.parse(value));
         Subject subject = Subject.parse(Json.text(fields, "subject"));
         String type = Json.text(fields, "keytype");
@@ -74,21 +106,36 @@ public final class RegistryImage {
         }
         RegisteredSchema added = read(version, json.get(), timestampMs);
         long text = added.schema().text().length();
-        return store(canonical.get(), spelling, Optional.empty(), size - (TREE_FACTOR - 2) * text)
-                .with(schemas.with(added))
+        RegistryImage freed = freeId(added, WriteSequence.of(fields).isPresent());
+        return freed.store(canonical.get(), spelling, Optional.empty(), size - (TREE_FACTOR - 2) * text)
+                .with(freed.schemas.with(added))
                 .raise(subject.context(), added.id());
     }
 
-    private RegisteredSchema read(SubjectVersion key, ObjectNode json, long timestampMs) throws IOException {
+    /**
+     * Makes sure that no other schema has the id. If Redpanda assigns an id twice, the first write has lost: a tombstone or
+     * another lost write had taken its offset.
+     */
+    private RegistryImage freeId(RegisteredSchema added, boolean isOfRedpanda) throws IOException {
+        RegistryImage next = this;
+        for (RegisteredSchema known : schemas.withId(added.subject().context(), added.id())) {
+            if (!known.key().equals(added.key())
+                    && !known.schema().text().equals(added.schema().text())) {
+                String ownKey = RecordKeys.schema(known.key());
+                if (!isOfRedpanda || spellings(ownKey).contains(ownKey)) {
+                    throw new IOException(added.key() + " has id " + added.id() + ", which belongs to another schema");
+                }
+                next = next.without(known.key());
+            }
+        }
+        return next;
+    }
+
+    private static RegisteredSchema read(SubjectVersion key, ObjectNode json, long timestampMs) throws IOException {
         int id = json.path("id").asInt(-1);
         Schema schema = Schema.of(json);
         if (id < 0 || schema.text().isEmpty()) {
             throw new IOException(key + " has no id or no schema");
-        }
-        for (RegisteredSchema known : schemas.withId(key.subject().context(), id)) {
-            if (!known.key().equals(key) && !known.schema().text().equals(schema.text())) {
-                throw new IOException(key + " has id " + id + ", which belongs to another schema");
-            }
         }
         return new RegisteredSchema(
                 key, id, schema.guid(), schema, json.path("deleted").asBoolean(), timestampMs);
@@ -121,13 +168,13 @@ public final class RegistryImage {
     }
 
     private RegistryImage with(SchemaIndex changed) {
-        return new RegistryImage(changed, records, maxIds, bytes);
+        return new RegistryImage(changed, records, maxIds, bytes, lastWrite);
     }
 
     private RegistryImage raise(String context, int id) {
         long entry = maxIds.containsKey(context) ? 0 : 100L + 2L * context.length();
         return id > maxId(context)
-                ? new RegistryImage(schemas, records, maxIds.plus(context, id), bytes + entry)
+                ? new RegistryImage(schemas, records, maxIds.plus(context, id), bytes + entry, lastWrite)
                 : this;
     }
 
@@ -135,12 +182,18 @@ public final class RegistryImage {
         PSet<String> keys = HashTreePSet.from(spellings(key)).plus(spelling);
         long total = size + (keys.size() - 1L) * 2 * spelling.length();
         return new RegistryImage(
-                schemas, records.plus(key, new Stored(keys, value, total)), maxIds, remove(key).bytes + total);
+                schemas,
+                records.plus(key, new Stored(keys, value, total)),
+                maxIds,
+                remove(key).bytes + total,
+                lastWrite);
     }
 
     private RegistryImage remove(String key) {
         Stored stored = records.get(key);
-        return stored == null ? this : new RegistryImage(schemas, records.minus(key), maxIds, bytes - stored.bytes());
+        return stored == null
+                ? this
+                : new RegistryImage(schemas, records.minus(key), maxIds, bytes - stored.bytes(), lastWrite);
     }
 
     /** An estimate of the heap that the image takes. */

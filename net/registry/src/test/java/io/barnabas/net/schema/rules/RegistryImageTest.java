@@ -69,6 +69,35 @@ class RegistryImageTest {
     }
 
     @Test
+    void redpandasFirstWriterWinsWhateverTheOffsetsOfTheCopy() throws IOException {
+        appendAsRedpanda(10, 0, "a", 1, 1, "int");
+        appendAsRedpanda(10, 1, "a", 1, 1, "long");
+        // The lost write has taken the offset that this one expects.
+        appendAsRedpanda(11, 2, "b", 1, 2, "float");
+        appendAsRedpanda(13, 1, "a", 2, 2, "long");
+        // MirrorMaker repeats a record.
+        appendAsRedpanda(11, 2, "b", 1, 2, "float");
+        appendAsRedpanda(14, 2, "b", 1, 3, "float");
+
+        JsonNode all = registry.send("GET /schemas");
+        assertThat(all.findValuesAsText("id")).containsExactly("1", "2", "3");
+        assertThat(all.findValuesAsText("schema")).containsExactly("\"int\"", "\"long\"", "\"float\"");
+
+        registry.send("DELETE /subjects/a/versions/1");
+        registry.send("DELETE /subjects/a/versions/1?permanent=true");
+        assertThat(registry.compacted().send("GET /subjects/a/versions?deleted=true"))
+                .hasToString("[2]");
+    }
+
+    private void appendAsRedpanda(int seq, int node, String subject, int version, int id, String type)
+            throws IOException {
+        registry.append(
+                "{'keytype':'SCHEMA','seq':" + seq + ",'node':" + node + ",'subject':'" + subject + "','version':"
+                        + version + "}",
+                "{'id':" + id + ",'schema':'\\'" + type + "\\''}");
+    }
+
+    @Test
     void aSecondTextForAnIdIsRefused() throws IOException {
         registry.send("POST /subjects/a/versions", avro("int"));
 
