@@ -175,7 +175,7 @@ final class SourceFetcher {
         }
         leader.awaitTurn();
         long sentNs = System.nanoTime();
-        leader.send(request(attempts, waitMs));
+        leader.send(new CompatibleFetch(request(attempts, waitMs)));
         append();
         ClientResponse answer = leader.receive();
         long receivedNs = System.nanoTime();

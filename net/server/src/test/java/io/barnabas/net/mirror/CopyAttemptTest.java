@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchResponseData.EpochEndOffset;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -94,6 +96,21 @@ class CopyAttemptTest {
                     .records()
                     .forEach(record -> offsets.add(record.offset()));
             return offsets;
+        }
+    }
+
+    @Test
+    void theResumingFetchCanBeSentInEveryVersion() {
+        copyThreeRecords();
+        elect(0, 5);
+        serve(data(5, batch("a", 0, 1, 2)));
+        CompatibleFetch fetch = new CompatibleFetch(FetchRequest.Builder.forConsumer(
+                ApiKeys.FETCH.latestVersion(), 0, 1, Map.of(partition.id(), request())));
+
+        for (short version : ApiKeys.FETCH.allVersions()) {
+            FetchRequest sent = FetchRequest.parse(fetch.build(version).serialize(), version);
+            assertThat(sent.data().topics().getFirst().partitions().getFirst().lastFetchedEpoch())
+                    .isEqualTo(version < 12 ? -1 : 1);
         }
     }
 

@@ -17,12 +17,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that a link's selection matches topics which its user may read, and which this cluster does not have otherwise. */
@@ -74,10 +77,9 @@ final class SelectionCheck {
         List<String> names = shown.stream()
                 .filter(topic -> topic.equals(SCHEMAS) || selection.includes(topic, seemsSchedule(topic, shown)))
                 .toList();
-        List<TopicDescription> topics = source
-                .describeTopics(names, new DescribeTopicsOptions().includeAuthorizedOperations(true))
-                .allTopicNames()
-                .get()
+        List<TopicDescription> topics = withPermissions(asked -> source.describeTopics(
+                                names, new DescribeTopicsOptions().includeAuthorizedOperations(asked))
+                        .allTopicNames())
                 .values()
                 .stream()
                 .sorted(Comparator.comparing(TopicDescription::name))
@@ -86,13 +88,26 @@ final class SelectionCheck {
         requirePermission(topics, AclOperation.READ, "read");
         requirePermission(topics, AclOperation.DESCRIBE_CONFIGS, "describe the settings of");
         requireNoConflict(topics);
-        warnOfClusterPermissions(source.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
-                .authorizedOperations()
-                .get());
+        warnOfClusterPermissions(withPermissions(
+                asked -> source.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(asked))
+                        .authorizedOperations()));
         return new Selected(
                 topics.stream().map(TopicDescription::name).toList(),
                 topics.stream().mapToInt(topic -> topic.partitions().size()).sum(),
                 warnings);
+    }
+
+    /** Describes something with the user's permissions, or without them if the source is older than Kafka 2.3. */
+    private static <T> T withPermissions(Function<Boolean, Future<T>> describe)
+            throws ExecutionException, InterruptedException {
+        try {
+            return describe.apply(true).get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof UnsupportedVersionException) {
+                return describe.apply(false).get();
+            }
+            throw e;
+        }
     }
 
     /** The link itself decides by the topic's settings. */

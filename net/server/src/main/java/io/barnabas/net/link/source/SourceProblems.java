@@ -15,6 +15,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Describes the failures of clients for the source of a link. */
 public final class SourceProblems {
@@ -29,7 +30,8 @@ public final class SourceProblems {
             case AUTHENTICATION -> " Then run " + update + " --source-config FILE'.";
             case SOURCE_UNREACHABLE ->
                 " If the source has moved, run " + update
-                        + " --from HOST:PORT'; if it is lost, run 'barnabas link failover " + link.name() + "'.";
+                        + " --from HOST:PORT'; if it is lost, run 'barnabas link failover " + link.name()
+                        + "'.";
             default -> "";
         };
         return new LinkProblem(problem.kind(), problem.text(), (problem.advice() + more).strip());
@@ -59,6 +61,13 @@ public final class SourceProblems {
                     at + " denies the link's user a permission: " + reason,
                     "At the source, allow that user to read and describe the topics and their settings, and to describe"
                             + " the groups and the cluster.");
+        }
+        // A subclass of InvalidConfigurationException.
+        if (has(failure, UnsupportedVersionException.class)) {
+            return new LinkProblem(
+                    Kind.OTHER,
+                    at + " does not support a request: " + reason,
+                    "A source needs the protocol of Kafka 2.1 or later.");
         }
         if (has(failure, InvalidConfigurationException.class)) {
             return new LinkProblem(
