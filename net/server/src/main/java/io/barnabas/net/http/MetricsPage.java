@@ -30,6 +30,11 @@ final class MetricsPage implements Page {
             throw new RefusedException(403, visit.principal() + " may not describe the cluster");
         }
         ExpositionFormatWriter writer = formats.findWriter(visit.accept());
+        if (!writer.isAvailable()) {
+            // Only the text formats are shipped. A Prometheus that prefers Protobuf accepts them too.
+            ExpositionFormatWriter openMetrics = formats.getOpenMetricsTextFormatWriter();
+            writer = openMetrics.accepts(visit.accept()) ? openMetrics : formats.getPrometheusTextFormatWriter();
+        }
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         // Not before the first request, since it starts the MBean server; further calls do nothing.
         synchronized (registry) {

@@ -291,6 +291,9 @@ class RouterTest {
     void metricsHaveTheNamesThatDashboardsAlertsAndTheManualKnow() throws Exception {
         commit("billing");
         try (HttpListener site = open()) {
+            String protobufFirst =
+                    "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily,application/openmetrics-text;q=0.5";
+            assertThat(get(site, "/metrics", "Accept", protobufFirst).body()).endsWith("# EOF\n");
             String text = get(site, "/metrics").body();
             assertThat(text)
                     .contains(
