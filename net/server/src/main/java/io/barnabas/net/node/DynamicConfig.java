@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.backup.rules.RestoreMark;
 import io.barnabas.net.config.DynamicKeys;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.NodeSettings;
@@ -46,15 +47,17 @@ final class DynamicConfig {
 
     /**
      * Resolves a topic's settings, and limits its batches to what the links between nodes carry: the topic may have been
-     * configured under a larger {@code message.max.bytes}. A mirror topic takes batches up to that limit, since its source may
+     * configured under a larger {@code message.max.bytes}. A copy of a topic takes batches up to that limit, since its source may
      * keep some from before its own limit was lowered.
      */
     LogConfig log(TopicInfo topic) {
         LogConfig asked = TopicConfigs.resolve(topic.configs(), settings);
         int largest = TopicConfigs.largestBatch(TopicConfigs.MESSAGE_MAX_BYTES.in(file));
-        boolean isMirror = image.links().owner(topic.id()).isPresent();
+        String follows = TopicConfigs.FOLLOWS.in(topic.configs());
+        // A restore chooses the limit of its topic itself.
+        boolean isCopy = !follows.isEmpty() && RestoreMark.parse(follows).isEmpty();
         return asked.with(StorageLayout.tiering(image, topic, asked.retention()))
-                .withMaxMessageBytes(isMirror ? largest : Math.min(asked.maxMessageBytes(), largest));
+                .withMaxMessageBytes(isCopy ? largest : Math.min(asked.maxMessageBytes(), largest));
     }
 
     DynamicHostConfig host(ClusterStorage storage, TieredLogStarts starts) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.PartitionIds;
+import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.kafka.testing.FakeQuorum;
 import io.barnabas.net.storage.ClusterStorage;
 import io.barnabas.net.storage.QuorumLogStarts;
@@ -55,6 +56,18 @@ class ReconcilerTest {
         await().pollInterval(Duration.ofMillis(10))
                 .atMost(Duration.ofMinutes(1))
                 .until(condition);
+    }
+
+    @Test
+    void aCopyTakesBatchesAboveItsLimitUntilItIsFinished() {
+        quorum.apply(new MetadataCommand.CreateTopic(
+                TOPIC, "copy", -1, -1, List.of(List.of(1)), Map.of("max.message.bytes", "1000", "follows", "old")));
+        TopicInfo copy = quorum.image().topic(TOPIC).orElseThrow();
+        DynamicConfig config = new DynamicConfig(quorum.image(), 1, Map.of());
+
+        assertThat(config.log(copy).maxMessageBytes()).isGreaterThan(1 << 20);
+        assertThat(config.log(copy.withConfigs(Map.of(), List.of("follows"))).maxMessageBytes())
+                .isEqualTo(1000);
     }
 
     @Test
