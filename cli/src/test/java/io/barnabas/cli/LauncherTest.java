@@ -59,6 +59,7 @@ class LauncherTest {
         assertThat(run(Map.of("LC_ALL", "C"))).startsWith(neutral);
         assertThat(run(Map.of("LANG", "de_DE.UTF-8", "LANGUAGE", "de"))).startsWith(neutral);
         assertThat(run(Map.of("LANG", "xx_YY"))).endsWith(run(Map.of())).contains(neutral);
+        assertThat(run(Map.of("OSTYPE", "darwin22"))).contains("[en_US.UTF-8]");
     }
 
     @Test

@@ -17,7 +17,10 @@ final class OutputPipe {
     /** {@code struct pollfd}: int fd, short events, short revents. */
     private static final int POLL_BYTES = 8;
 
+    private static final int POLL_EVENTS = 4;
     private static final int POLL_REVENTS = 6;
+    /** macOS reports a hang-up only if some event is requested. */
+    private static final short POLLOUT = 0x04;
     /** POLLERR, POLLHUP and POLLNVAL. */
     private static final int POLL_ENDED = 0x08 | 0x10 | 0x20;
     /** Linux counts what is in a pipe at either end. */
@@ -43,7 +46,7 @@ final class OutputPipe {
     /** Whether the pipe's reader has ended. */
     boolean isReaderGone() {
         memory.set(ValueLayout.JAVA_INT, 0, STANDARD_OUTPUT);
-        memory.set(ValueLayout.JAVA_INT, Integer.BYTES, 0);
+        memory.set(ValueLayout.JAVA_SHORT, POLL_EVENTS, POLLOUT);
         return call(() -> (int) poll.invokeExact(memory, 1L, 0)) > 0
                 && (memory.get(ValueLayout.JAVA_SHORT, POLL_REVENTS) & POLL_ENDED) != 0;
     }
