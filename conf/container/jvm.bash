@@ -25,8 +25,8 @@ read_jvm_options() {
     for name in {HOSTNAME,PORT,BROKER_ID,RACK}_COMMAND; do
       if [[ $text == *"_{$name}"* && -n ${!name:-} ]] && run_once "$name"; then text=${text//"_{$name}"/"$REPLY"}; fi
     done
-    # The node refuses a placeholder that cannot be filled, so its JVM has to start. It also names the values that are skipped for their last '='.
-    [[ $text =~ $placeholder || $text == *= ]] || java+=" $text"
+    # The node refuses a placeholder that cannot be filled, so its JVM has to start.
+    [[ $text =~ $placeholder ]] || java+=" $text"
   done
 }
 

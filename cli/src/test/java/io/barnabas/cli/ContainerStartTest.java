@@ -300,17 +300,17 @@ class ContainerStartTest extends ContainerFixture {
     }
 
     @Test
-    void valuesThatEndWithAnEqualsSignAreSkippedAndNamed() throws Exception {
+    void valuesThatEndWithAnEqualsSignAreUsedExceptAsClusterId() throws Exception {
         String padded = "KAFKA_KRAFT_CLUSTER_ID=MkU3OEVBNTcwNTJENDM2Qg==";
 
-        Start start = start(padded, "KAFKA_NUM_PARTITIONS=3=");
+        Start start = start(padded, "KAFKA_BROKER_RACK=YQ==");
 
-        assertThat(start.words()).contains("KAFKA_KRAFT_CLUSTER_ID, KAFKA_NUM_PARTITIONS (a value that ends with '='");
+        assertThat(start.words()).contains("KAFKA_KRAFT_CLUSTER_ID (a cluster id cannot end with '='");
         assertThat(start.node().orElseThrow().clusterId()).isNull();
-        assertThat(start.settings()).doesNotContainKey("num.partitions");
+        assertThat(start.settings()).containsEntry("broker.rack", "YQ==");
         assertThat(start(padded, "CLUSTER_ID=abc").node().orElseThrow().clusterId())
                 .isEqualTo("abc");
-        assertThat(runScript("KAFKA_OPTS=-Xmx=").command()).doesNotContain("-Xmx");
+        assertThat(runScript("KAFKA_OPTS=-Dtoken=YQ==").command()).contains("-Dtoken=YQ==");
     }
 
     @Test

@@ -37,7 +37,7 @@ final class Variables {
     static boolean isSetting(String name, String value) {
         return name.startsWith(KAFKA)
                 && !value.isEmpty()
-                && !isSkipped(name, value)
+                && !isPaddedClusterId(name, value)
                 && !READ_ELSEWHERE.contains(name)
                 && !isOfKafkasTools(name)
                 // Kubernetes sets this for a Service named kafka.
@@ -45,11 +45,11 @@ final class Variables {
     }
 
     /**
-     * Whether a variable is skipped because its value ends with '='. Released images have always skipped these, so containers
-     * run with values that the node would refuse, such as a cluster id in padded base64. {@code jvm.bash} does the same.
+     * Whether a variable is a cluster id in padded base64, which is not valid. Clusters run with such a variable and a derived
+     * id, which a node with a new volume must derive too.
      */
-    private static boolean isSkipped(String name, String value) {
-        return name.startsWith(KAFKA) && !name.startsWith(BITNAMI) && value.endsWith("=");
+    private static boolean isPaddedClusterId(String name, String value) {
+        return (name.equals("KAFKA_KRAFT_CLUSTER_ID") || name.equals("KAFKA_CLUSTER_ID")) && value.endsWith("=");
     }
 
     /** Whether only Bitnami's image has a variable. */
@@ -72,7 +72,7 @@ final class Variables {
     private static boolean isUnused(String name, String value) {
         if (name.startsWith(KAFKA)) {
             return value.isEmpty()
-                    || isSkipped(name, value)
+                    || isPaddedClusterId(name, value)
                     || (isOfKafkasTools(name) && !READ_ELSEWHERE.contains(name));
         }
         boolean isLinkToService = name.endsWith("_PORT") && startsWithAny(value, "tcp://", "udp://");
@@ -124,7 +124,7 @@ final class Variables {
         }
         return environment.variable(name).isEmpty()
                 ? "an empty variable sets nothing"
-                : "a value that ends with '=' is skipped; a mounted server.properties can have such a setting";
+                : "a cluster id cannot end with '='";
     }
 
     private static boolean startsWithAny(String text, String... prefixes) {
