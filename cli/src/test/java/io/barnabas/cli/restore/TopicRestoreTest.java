@@ -145,6 +145,25 @@ class TopicRestoreTest {
     }
 
     @Test
+    void aDeletedTopicComesBackWithItsLastOffsets() throws Exception {
+        TopicPartition read = cluster.tiered("read", 1, Map.of());
+        cluster.write(read, System.currentTimeMillis(), "a", "b");
+        cluster.commit("reader", read, 1);
+        cluster.awaitUploaded(read);
+        OneNode.awaitBackup(store);
+        cluster.set(Target.ALL_NODES, "storage.backup.interval.ms", "3600000");
+        cluster.commit("reader", read, 2);
+        cluster.admin().deleteTopics(List.of("read")).all().get();
+        cluster.set(Target.ALL_NODES, "storage.backup.interval.ms", "1000");
+        OneNode.awaitBackup(store);
+
+        Run run = cluster.restore(store, "--topic", "read");
+
+        assertThat(run.exit()).as("%s", run).isZero();
+        assertThat(cluster.positions("reader").get(read).offset()).isEqualTo(2);
+    }
+
+    @Test
     void untilCutsWithinABatchAndBringsTrimmedRecordsBack() throws Exception {
         TopicPartition events = cluster.tiered("events", 1, Map.of("retention.ms", "-1"));
         cluster.write(events, LONG_AGO_MS, "a", "b");

@@ -3,6 +3,7 @@ package io.barnabas.net.backup;
 import com.google.protobuf.ByteString;
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.GroupRecords;
+import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.image.ConfigResource;
@@ -13,6 +14,8 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.backup.rules.BackupEntry;
 import io.barnabas.net.backup.rules.BackupFormat;
 import io.barnabas.net.backup.rules.BackupName;
+import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.kafka.PartitionEnds;
 import io.barnabas.net.security.access.AclBindings;
 import io.barnabas.net.storage.StorageLayout;
 import java.io.IOException;
@@ -24,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 /** The writer of one metadata backup, from an image and the groups' positions. */
 final class BackupWriter {
 
+    /** Constant deletions must not prevent all backups. */
+    private static final int MAX_ATTEMPTS = 5;
+
     private final MetadataImage image;
     private final GroupRecords groups;
 
@@ -45,18 +52,51 @@ final class BackupWriter {
         this.groups = groups;
     }
 
-    /** The partitions whose high watermarks belong into the backup. */
-    List<TopicPartition> uploadedPartitions() {
+    private Stream<TopicInfo> uploadedTopics() {
         return image.topics().values().stream()
-                .filter(topic -> StorageLayout.directoryOf(image, topic).isPresent())
+                .filter(topic -> StorageLayout.directoryOf(image, topic).isPresent());
+    }
+
+    /** The partitions whose high watermarks belong into the backup. */
+    private List<TopicPartition> uploadedPartitions() {
+        return uploadedTopics()
                 .flatMap(topic -> topic.partitions().stream()
                         .map(partition -> new TopicPartition(topic.name(), partition.partition())))
                 .toList();
     }
 
-    /** Writes the backup, and reads it back. */
-    void write(ObjectStore objects, long term, long timeMs, Map<TopicPartition, Long> highWatermarks)
-            throws IOException {
+    /** Whether a group has a position in one of these topics. */
+    boolean hasPositionsIn(Set<String> topics) {
+        return positions()
+                .flatMap(group -> group.positions().stream())
+                .anyMatch(position -> topics.contains(position.topic()));
+    }
+
+    /** A backup that is not uploaded yet. */
+    record Encoded(MetadataImage image, BackupName name, ByteString bytes) {}
+
+    /**
+     * Reads a backup from this node's metadata. It starts again if an uploaded topic is deleted meanwhile, since it might list
+     * that topic without its positions, and so hide the backup that has them.
+     */
+    static Encoded capture(Broker broker, long term) throws IOException {
+        MetadataQuorum quorum = broker.quorum();
+        for (int attempt = 1; ; attempt++) {
+            long timeMs = System.currentTimeMillis();
+            BackupWriter writer = new BackupWriter(quorum.image(), quorum.groupRecords());
+            Encoded backup = writer.encode(
+                    term,
+                    timeMs,
+                    new PartitionEnds(broker).of(writer.uploadedPartitions()).join());
+            if (attempt == MAX_ATTEMPTS
+                    || writer.uploadedTopics()
+                            .allMatch(topic -> quorum.image().topic(topic.id()).isPresent())) {
+                return backup;
+            }
+        }
+    }
+
+    private Encoded encode(long term, long timeMs, Map<TopicPartition, Long> highWatermarks) throws IOException {
         ByteString.Output buffer = ByteString.newOutput();
         try (BackupFormat.Writer writer = new BackupFormat.Writer(buffer, image.clusterId(), timeMs)) {
             Stream<BackupEntry> entries = Stream.<Stream<? extends BackupEntry>>of(
@@ -66,16 +106,18 @@ final class BackupWriter {
                             image.security().rules().all().map(BackupWriter::acl),
                             image.security().quotas().limits().entrySet().stream()
                                     .map(BackupWriter::quota),
-                            IntStream.range(0, GroupShards.COUNT)
-                                    .boxed()
-                                    .flatMap(shard -> groups.groupsWithPositions(shard).stream())
-                                    .flatMap(this::positions))
+                            positions())
                     .flatMap(Function.identity());
             // An iterator would gather each inner stream whole.
             entries.forEach(entry -> add(writer, entry, buffer));
         }
-        ByteString bytes = buffer.toByteString();
-        String key = BackupDirectory.keyOf(new BackupName(timeMs, term, topicsHash()));
+        return new Encoded(image, new BackupName(timeMs, term, topicsHash()), buffer.toByteString());
+    }
+
+    /** Writes a backup, and reads it back. */
+    static void upload(ObjectStore objects, Encoded backup) throws IOException {
+        ByteString bytes = backup.bytes();
+        String key = BackupDirectory.keyOf(backup.name());
         objects.put(key, new ObjectStore.Content() {
             @Override
             public long size() {
@@ -185,6 +227,13 @@ final class BackupWriter {
         Map<String, @Nullable String> entity = new HashMap<>();
         quota.getKey().parts().forEach((type, name) -> entity.put(type, name.orElse(null)));
         return new BackupEntry.Quota(entity, quota.getValue());
+    }
+
+    private Stream<BackupEntry.Group> positions() {
+        return IntStream.range(0, GroupShards.COUNT)
+                .boxed()
+                .flatMap(shard -> groups.groupsWithPositions(shard).stream())
+                .flatMap(this::positions);
     }
 
     private Stream<BackupEntry.Group> positions(String group) {

@@ -9,7 +9,6 @@ import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.Causes;
 import io.barnabas.net.config.DynamicKeys;
 import io.barnabas.net.kafka.Broker;
-import io.barnabas.net.kafka.PartitionEnds;
 import io.barnabas.net.storage.BackupStatus;
 import io.barnabas.net.storage.ClusterStorage;
 import java.io.IOException;
@@ -133,7 +132,7 @@ public final class MetadataBackups implements AutoCloseable {
         return image;
     }
 
-    private static <T> T await(CompletableFuture<T> answer) throws IOException {
+    static <T> T await(CompletableFuture<T> answer) throws IOException {
         try {
             return answer.get();
         } catch (ExecutionException e) {
@@ -183,12 +182,11 @@ public final class MetadataBackups implements AutoCloseable {
 
     private void write(Tenure now) throws IOException {
         ObjectStore.requireMarker(now.objects);
-        MetadataImage image = barrier(now);
-        long timeMs = System.currentTimeMillis();
-        BackupWriter writer = new BackupWriter(image, quorum.groupRecords());
-        writer.write(now.objects, now.term, timeMs, await(new PartitionEnds(broker).of(writer.uploadedPartitions())));
-        now.writtenMs = OptionalLong.of(timeMs);
-        now.writtenTopics = topicsOf(image);
+        barrier(now);
+        BackupWriter.Encoded backup = BackupWriter.capture(broker, now.term);
+        BackupWriter.upload(now.objects, backup);
+        now.writtenMs = OptionalLong.of(backup.name().timeMs());
+        now.writtenTopics = topicsOf(backup.image());
     }
 
     private void sweepIfDue() {

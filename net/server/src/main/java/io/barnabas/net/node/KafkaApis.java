@@ -2,6 +2,7 @@ package io.barnabas.net.node;
 
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.api.cluster.AddRaftVoterHandler;
 import io.barnabas.net.api.cluster.ApiVersionsHandler;
 import io.barnabas.net.api.cluster.DescribeClusterHandler;
@@ -95,7 +96,9 @@ import io.barnabas.net.share.ShareSessions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -135,6 +138,7 @@ public final class KafkaApis {
         SchemaRegistry schemas = new SchemaRegistry(broker, unpacking);
         return of(
                 broker,
+                _ -> CompletableFuture.completedFuture(null),
                 schemas,
                 new FindRequests(broker, schemas, unpacking, ClientQuotas.NONE),
                 new Balancer(broker),
@@ -146,6 +150,7 @@ public final class KafkaApis {
     /** Returns the same APIs with the registry that the node serves over HTTP, and the services that it runs. */
     static ApiTable of(
             Broker broker,
+            Function<TopicInfo, CompletableFuture<Void>> beforeDeleting,
             SchemaRegistry schemas,
             FindRequests finds,
             Balancer balancer,
@@ -262,7 +267,7 @@ public final class KafkaApis {
                         new StreamsGroupTopologyDescriptionUpdateHandler()),
                 longApi(ApiKeys.DELETE_GROUPS, 0, 3, Gate.open(), new DeleteGroupsHandler(broker)),
                 longApi(ApiKeys.CREATE_TOPICS, 2, 7, Gate.open(), new CreateTopicsHandler(broker)),
-                longApi(ApiKeys.DELETE_TOPICS, 1, 6, Gate.open(), new DeleteTopicsHandler(broker)),
+                longApi(ApiKeys.DELETE_TOPICS, 1, 6, Gate.open(), new DeleteTopicsHandler(broker, beforeDeleting)),
                 longApi(ApiKeys.CREATE_PARTITIONS, 0, 3, Gate.open(), new CreatePartitionsHandler(broker)),
                 longApi(ApiKeys.DESCRIBE_CONFIGS, 1, 4, Gate.open(), new DescribeConfigsHandler(broker)),
                 longApi(ApiKeys.ALTER_CONFIGS, 0, 2, Gate.open(), new AlterConfigsHandler(broker, balancing)),

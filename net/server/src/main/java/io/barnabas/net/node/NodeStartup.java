@@ -7,6 +7,7 @@ import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.net.Causes;
+import io.barnabas.net.backup.FinalBackups;
 import io.barnabas.net.backup.MetadataBackups;
 import io.barnabas.net.balance.Balancer;
 import io.barnabas.net.config.LostTopic;
@@ -131,11 +132,14 @@ final class NodeStartup {
         LinkService linkService = new LinkService(broker);
         Schedulers schedulers =
                 new Schedulers(broker, unpacking, config.metadataDir().resolve("schedules"));
+        FinalBackups finalBackups = new FinalBackups(broker, context.storage());
+        stopSteps.add("the backups of deleted topics", finalBackups::close);
         List<KafkaListener> listeners = clients.listeners(
                 links,
                 broker,
                 (logins, quotas) -> KafkaApis.of(
                         broker,
+                        finalBackups::beforeDeleting,
                         schemas,
                         new FindRequests(broker, schemas, unpacking, quotas),
                         balancer,

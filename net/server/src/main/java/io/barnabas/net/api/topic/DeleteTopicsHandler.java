@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
@@ -37,8 +38,11 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     private final Proposals proposals;
     private final TopicMutations mutations;
     private final Broker broker;
+    private final Function<TopicInfo, CompletableFuture<Void>> beforeDeleting;
 
-    public DeleteTopicsHandler(Broker broker) {
+    /** @param beforeDeleting backs up what is deleted with a topic */
+    public DeleteTopicsHandler(Broker broker, Function<TopicInfo, CompletableFuture<Void>> beforeDeleting) {
+        this.beforeDeleting = beforeDeleting;
         this.proposals = new Proposals(broker);
         this.mutations = new TopicMutations(broker, FIRST_VERSION_WITH_QUOTA_ERROR);
         this.broker = broker;
@@ -132,7 +136,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
             return fail(result, Errors.INVALID_REQUEST, "topic '" + topic.name() + "' appears twice in the request");
         }
         return mutations
-                .propose(context, new MetadataCommand.DeleteTopic(topic.id()))
+                .propose(context, new MetadataCommand.DeleteTopic(topic.id()), () -> beforeDeleting.apply(topic))
                 .thenCompose(answer -> switch (answer) {
                     case Proposals.Answer.Done done -> CompletableFuture.completedFuture(result);
                     case Proposals.Answer.Failed failed -> fail(result, failed.error(), failed.message());

@@ -8,6 +8,7 @@ import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.RequestContext;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Proposes commands that create or delete partitions, as far as the client's mutation quota admits them (KIP-599). */
@@ -25,10 +26,16 @@ final class TopicMutations {
     }
 
     CompletableFuture<Proposals.Answer> propose(RequestContext context, MetadataCommand command) {
+        return propose(context, command, () -> CompletableFuture.completedFuture(null));
+    }
+
+    /** @param preparation runs first, if the quota admits the command */
+    CompletableFuture<Proposals.Answer> propose(
+            RequestContext context, MetadataCommand command, Supplier<CompletableFuture<Void>> preparation) {
         boolean refusable = context.apiVersion() >= firstRefusableVersion;
         if (context.mutations()
                 .admits(context.login().principal(), context.clientId(), refusable, () -> partitions(command))) {
-            return proposals.propose(command);
+            return preparation.get().thenCompose(_ -> proposals.propose(command));
         }
         return CompletableFuture.completedFuture(new Proposals.Answer.Failed(
                 Errors.THROTTLING_QUOTA_EXCEEDED, "the quota controller_mutation_rate is exceeded; try again later"));

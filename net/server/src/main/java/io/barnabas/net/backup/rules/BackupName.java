@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * The name of a metadata backup. Names sort by time.
  *
  * @param timeMs when the metadata was read
- * @param term the Raft term of the leader that wrote it, so that no two writers use one name
+ * @param term the Raft term in which it was written, so that no two leaders use one name
  * @param topicsHash a hash of the uploaded topics' directories and partition counts, which shows where they changed without
  *     a download
  */

@@ -12,6 +12,7 @@ import io.barnabas.net.api.Partitions;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -37,7 +38,8 @@ class TopicChangesTest {
     private static final int NEWEST_CREATE = ApiKeys.CREATE_PARTITIONS.latestVersion();
 
     private final ControlledCluster cluster = new ControlledCluster(3);
-    private final DeleteTopicsHandler deletion = new DeleteTopicsHandler(cluster);
+    private final DeleteTopicsHandler deletion =
+            new DeleteTopicsHandler(cluster, _ -> CompletableFuture.completedFuture(null));
     private final CreatePartitionsHandler growth = new CreatePartitionsHandler(cluster);
     private final Caller caller = new Caller();
 
