@@ -76,6 +76,9 @@
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <jackson.version>2.22.4</jackson.version>
     <avro.version>1.12.2</avro.version>
+    <!-- Newer than those that protobuf-java-util and kafka-clients ask for. -->
+    <gson.version>2.13.2</gson.version>
+    <snappy.version>1.1.10.8</snappy.version>
     <wire.version>7.2.2</wire.version>
     <common-protos.version>2.63.1</common-protos.version>
     <!-- The newest for Jackson 2. -->
@@ -333,6 +336,16 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java-util</artifactId>
         <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>${snappy.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.api.grpc</groupId>
