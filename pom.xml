@@ -11,6 +11,7 @@
   <description>A distributed log for every Kafka client, replicated by Raft, with nothing beside itself</description>
 
   <modules>
+    <module>chaos-tests/seeds</module>
     <module>metadata-quorum</module>
     <module>partition-log</module>
     <module>net/testing</module>
@@ -33,7 +34,8 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- Seed of the random property tests; empty: each run draws its own and prints it. -->
+    <!-- The first seed of the randomized tests, and a single seed to replay. Without them the seeds are fixed. -->
+    <seed.first/>
     <seed/>
     <!-- How many times as long the random tests search. -->
     <search.times>1</search.times>
@@ -139,6 +141,11 @@
       <dependency>
         <groupId>io.barnabas</groupId>
         <artifactId>partition-log</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
+        <artifactId>test-seeds</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -549,6 +556,7 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
               <seed>${seed}</seed>
+              <seed.first>${seed.first}</seed.first>
               <search.times>${search.times}</search.times>
               <search.full>${search.full}</search.full>
             </systemPropertyVariables>
@@ -573,6 +581,7 @@
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
               <seed>${seed}</seed>
+              <seed.first>${seed.first}</seed.first>
               <search.times>${search.times}</search.times>
               <search.full>${search.full}</search.full>
             </systemPropertyVariables>

@@ -61,6 +61,11 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>test-seeds</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -61,6 +61,11 @@
       <artifactId>kafka-metadata</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>test-seeds</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -37,6 +37,11 @@
       <artifactId>jmh-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>test-seeds</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

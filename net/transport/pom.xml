@@ -54,5 +54,10 @@
       <artifactId>net-testing</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>test-seeds</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

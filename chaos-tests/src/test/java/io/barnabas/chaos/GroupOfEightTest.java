@@ -3,6 +3,7 @@ package io.barnabas.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.testing.BarnabasExtension;
+import io.barnabas.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,9 +65,7 @@ class GroupOfEightTest {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void everyRecordIsProcessedAtLeastOnce() throws Exception {
-        String given = System.getProperty("seed", "");
-        long seed = given.isEmpty() ? System.nanoTime() : Long.parseLong(given);
-        System.out.println("seed " + seed);
+        long seed = Seeds.draw();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) NODES)))
                     .all()

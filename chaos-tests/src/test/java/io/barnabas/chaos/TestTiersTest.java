@@ -174,6 +174,19 @@ class TestTiersTest {
                         .anyMatch("search"::equals));
     }
 
+    @Test
+    void noTestDrawsItsOwnSeed() {
+        List<String> unseeded = List.of(
+                "java.util.Random.<init>()",
+                "java.util.SplittableRandom.<init>()",
+                "java.util.concurrent.ThreadLocalRandom.",
+                "java.util.random.RandomGenerator.getDefault(",
+                "java.lang.Math.random(");
+        assertThat(allClasses().filter(type -> calls(type, unseeded)).map(JavaClass::getSimpleName))
+                .as("a test takes its seeds from Seeds, so that every build has the same result")
+                .containsOnly("OwnPorts");
+    }
+
     /** After a renaming, the check above would miss the tests that use the new name. */
     @Test
     void theListOfStartsIsCurrent() {

@@ -20,6 +20,7 @@ import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.chaos.run.load.Workload;
 import io.barnabas.chaos.run.load.Workloads;
 import io.barnabas.cli.testing.BarnabasExtension;
+import io.barnabas.seeds.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -85,9 +86,7 @@ class WorkloadsTest {
             """)
     void aWorkloadKeepsEveryPromiseWithoutFaults(String name, int acknowledgements, String calls, String tried)
             throws Exception {
-        String given = System.getProperty("seed", "");
-        long seed = given.isEmpty() ? System.nanoTime() : Long.parseLong(given);
-        System.out.println(name + ": seed " + seed);
+        long seed = Seeds.draw();
         Path file = directory.resolve(name + ".jsonl");
         List<String> expected = List.of(calls.split(" "));
         Successes successes = new Successes();

@@ -11,12 +11,12 @@ import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.RandomCommands;
 import io.barnabas.metadata.rules.Refusal;
-import io.barnabas.metadata.rules.Seeds;
 import io.barnabas.metadata.rules.codec.NewerReleaseException;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.seeds.Seeds;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -53,7 +53,7 @@ class CodecTest {
             assertThat(ImageCodec.decode(ImageCodec.encode(image))).isEqualTo(image);
         });
         // One seed alone need not meet every kind.
-        if (System.getProperty("seed", "").isBlank()) {
+        if (!Seeds.isReplay()) {
             assertThat(commands)
                     .containsExactlyInAnyOrder(
                             GoldenMetadataTest.leaves(MetadataCommand.class).toArray(Class[]::new));

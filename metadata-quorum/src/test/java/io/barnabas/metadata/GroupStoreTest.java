@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.metadata.rules.MetadataCommand.ShardRecords;
-import io.barnabas.metadata.rules.Seeds;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.group.RandomRecords;
 import io.barnabas.metadata.rules.image.GroupShards;
+import io.barnabas.seeds.Seeds;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -6,12 +6,12 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.RandomCommands;
-import io.barnabas.metadata.rules.Seeds;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.seeds.Seeds;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

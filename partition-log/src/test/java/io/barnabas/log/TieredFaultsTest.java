@@ -448,7 +448,7 @@ class TieredFaultsTest {
                     partition.starts,
                     TieredPartition.MAX_BACKOFF_MS));
             partition.write(3);
-            partition.hosts.host(1).delete(partition.id).join();
+            partition.hosts.host(1).removeWithTopic(partition.id, true).join();
 
             assertThat(partition.manifest().endOffset()).isEqualTo(4);
         }

@@ -10,6 +10,7 @@ import io.barnabas.log.PartitionReplica.TimestampOffset;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.log.tier.RemoteBatches;
+import io.barnabas.seeds.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ class TieredReadsTest {
 
     @Test
     void timeSeeksAgreeWithALocalLogAlsoAfterATrimWithinABatch() throws Exception {
-        long seed = System.nanoTime();
+        long seed = Seeds.draw();
         SplittableRandom random = new SplittableRandom(seed);
         long now = System.currentTimeMillis();
         LogConfig config = CONFIG.with(new LogConfig.Segments(9 << 20, Long.MAX_VALUE, 4096));
@@ -163,7 +164,7 @@ class TieredReadsTest {
                     .join();
             partition.write(3);
             partition.leader().remoteStatus();
-            partition.hosts.host(1).delete(partition.id).join();
+            partition.hosts.host(1).removeWithTopic(partition.id, true).join();
 
             RemoteBatches batches = new RemoteBatches(partition.stored(), partition.manifest());
             batches.next(Long.MAX_VALUE);

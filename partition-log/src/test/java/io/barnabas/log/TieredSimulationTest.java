@@ -5,7 +5,7 @@ import static io.barnabas.log.TieredPartition.MANIFEST;
 import static io.barnabas.log.TieredPartition.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.log.rules.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.chaos.rules.plan.Scenario;
 import io.barnabas.chaos.rules.plan.Scenarios;
 import io.barnabas.cli.Barnabas;
+import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class ChaosCommandIT {
 
-    private static final int SEEDS = 1_000_000;
     private static final int LONGEST_RUN_SECONDS = 480;
     private static final List<String> SCENARIOS =
             List.of("power-loss-all", "freeze", "isolate-leader", "cut-one-way", "storm");
@@ -146,8 +145,7 @@ class ChaosCommandIT {
 
     private Run runThatKeepsEveryPromise(String scenarios, String duration) throws IOException, InterruptedException {
         Path runDirectory = directory.resolve("run-" + duration);
-        String given = System.getProperty("seed", "");
-        String seed = given.isEmpty() ? Integer.toString(new SplittableRandom().nextInt(SEEDS)) : given;
+        String seed = Long.toString(Seeds.draw());
         Ended run = barnabas(
                 "chaos",
                 "run",

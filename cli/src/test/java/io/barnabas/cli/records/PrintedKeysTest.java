@@ -7,6 +7,7 @@ import io.barnabas.cli.Barnabas;
 import io.barnabas.cli.shared.Controls;
 import io.barnabas.net.client.BytesText;
 import io.barnabas.net.find.rules.KeyFormat;
+import io.barnabas.seeds.Seeds;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -39,7 +40,7 @@ class PrintedKeysTest {
 
     @Test
     void aPrintedKeyOrHeaderIsReadBack() {
-        SplittableRandom random = new SplittableRandom(Long.getLong("seed", 1));
+        SplittableRandom random = new SplittableRandom(Seeds.draw());
         CommandLine commands = Barnabas.commandLine("get");
         for (int i = 0; i < 1_000; i++) {
             byte[] bytes = random.nextInt(4) == 0

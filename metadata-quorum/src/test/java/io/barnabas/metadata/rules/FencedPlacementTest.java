@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.seeds.Seeds;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -12,6 +12,7 @@ import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.Truncation;
+import io.barnabas.seeds.Seeds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.seeds.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -13,7 +13,7 @@ import io.barnabas.net.raft.FrameFuzz;
 import io.barnabas.net.schema.AvroFuzz;
 import io.barnabas.net.schema.JsonSchemaFuzz;
 import io.barnabas.net.schema.ProtobufFuzz;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

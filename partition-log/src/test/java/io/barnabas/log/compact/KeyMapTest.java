@@ -3,7 +3,7 @@ package io.barnabas.log.compact;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.log.rules.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,7 @@ import io.barnabas.log.rules.BatchCheck.Invalid;
 import io.barnabas.log.rules.BatchCheck.Reason;
 import io.barnabas.log.rules.BatchCheck.RecordFault;
 import io.barnabas.log.rules.BatchCheck.Valid;
+import io.barnabas.seeds.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -10,6 +10,7 @@ import io.barnabas.log.rules.SequenceCheck.OutOfOrder;
 import io.barnabas.log.rules.SequenceCheck.OutsideTransaction;
 import io.barnabas.log.rules.SequenceCheck.TransactionBefore;
 import io.barnabas.log.rules.TransactionEnd.ToldBy;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.barnabas.log.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -3,7 +3,7 @@ package io.barnabas.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.AbortedTransaction;
-import io.barnabas.log.rules.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.history.Event;
 import io.barnabas.chaos.rules.history.RecordedHistory;
+import io.barnabas.seeds.Seeds;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -33,10 +33,8 @@ class CheckersPropertyTest {
 
     @Test
     void aCleanRunPassesAndAMutationIsFoundByWhoPromisesIt() {
-        String given = System.getProperty("seed", "").trim();
-        long first = given.isEmpty() ? RandomGenerator.getDefault().nextLong(1L << 32) : Long.parseLong(given);
-        int runs = Integer.getInteger("seeds", given.isEmpty() ? RUNS : 1);
-        System.out.println("seeds " + first + " to " + (first + runs - 1) + " (replay one with -Dseed=N)");
+        long first = Seeds.draw();
+        int runs = Integer.getInteger("seeds", Seeds.count(RUNS));
         for (long seed = first; seed < first + runs; seed++) {
             run(seed);
         }

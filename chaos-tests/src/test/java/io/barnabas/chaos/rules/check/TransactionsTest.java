@@ -10,6 +10,7 @@ import io.barnabas.chaos.rules.history.Event;
 import io.barnabas.chaos.rules.history.RecordedHistory;
 import io.barnabas.chaos.rules.history.Records;
 import io.barnabas.chaos.rules.history.Result;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -165,8 +166,8 @@ class TransactionsTest {
     }
 
     private static void search(Fault fault) {
-        for (int i = 0; i < RUNS; i++) {
-            long seed = System.nanoTime();
+        long first = Seeds.draw();
+        for (long seed = first; seed < first + Seeds.count(RUNS); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             TransactionsTest run = new TransactionsTest();
             List<String> expected = fault.plant(run, random, run.run(random));

@@ -7,13 +7,13 @@ import io.barnabas.chaos.rules.history.Call;
 import io.barnabas.chaos.rules.history.Event;
 import io.barnabas.chaos.rules.history.Operation;
 import io.barnabas.chaos.rules.history.Result;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 class LinearizabilityTest {
@@ -119,10 +119,8 @@ class LinearizabilityTest {
      */
     @Test
     void agreesWithTryingEveryOrder() {
-        String given = System.getProperty("seed", "").trim();
-        long first = given.isEmpty() ? RandomGenerator.getDefault().nextLong(1L << 32) : Long.parseLong(given);
-        int runs = given.isEmpty() ? RUNS : 1;
-        System.out.println("seeds " + first + " to " + (first + runs - 1) + " (replay one with -Dseed=N)");
+        long first = Seeds.draw();
+        int runs = Seeds.count(RUNS);
         int possible = 0;
         for (long seed = first; seed < first + runs; seed++) {
             history.clear();

@@ -3,13 +3,13 @@ package io.barnabas.chaos.rules.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.seeds.Seeds;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,17 +28,10 @@ class ScheduleTest {
         return Scenarios.all();
     }
 
-    private static long firstSeed() {
-        String given = System.getProperty("seed", "");
-        long seed = given.isEmpty() ? new SplittableRandom().nextInt() : Long.parseLong(given);
-        System.out.println("seed " + seed);
-        return seed;
-    }
-
     @ParameterizedTest
     @MethodSource("scenarios")
     void everyFaultThatBeginsIsHealedAndTheCeilingHolds(Scenario scenario) {
-        long first = firstSeed();
+        long first = Seeds.draw();
         for (long seed = first; seed < first + SEEDS; seed++) {
             for (int nodes : new int[] {3, 5}) {
                 Powers powers = new Powers(nodes, EVERYTHING);
@@ -78,7 +71,7 @@ class ScheduleTest {
     @Test
     void theSameSeedMakesTheSamePlanAndAnotherAnother() {
         Powers powers = new Powers(3, EVERYTHING);
-        long seed = firstSeed();
+        long seed = Seeds.draw();
 
         Plan plan = Schedule.of(Scenarios.all(), powers, LONG, seed);
 
@@ -88,7 +81,7 @@ class ScheduleTest {
 
     @Test
     void inAllEveryScenarioHasItsTurnWhenThereIsTimeForIt() {
-        Plan plan = Schedule.of(Scenarios.all(), new Powers(3, EVERYTHING), LONG.multipliedBy(2), firstSeed());
+        Plan plan = Schedule.of(Scenarios.all(), new Powers(3, EVERYTHING), LONG.multipliedBy(2), Seeds.draw());
 
         assertThat(plan.leftOut()).isEmpty();
         assertThat(plan.steps().stream()
@@ -100,7 +93,7 @@ class ScheduleTest {
     @Test
     void whatIsNotPossibleOrHasNoTimeIsLeftOutAndSaidSo() {
         Powers loopback = new Powers(3, Set.of());
-        Plan plan = Schedule.of(Scenarios.all(), loopback, Duration.ofMinutes(2), firstSeed());
+        Plan plan = Schedule.of(Scenarios.all(), loopback, Duration.ofMinutes(2), Seeds.draw());
 
         assertThat(plan.leftOut()).anySatisfy(line -> assertThat(line).startsWith("bridge (needs network namespaces"));
         assertThat(plan.leftOut()).anySatisfy(line -> assertThat(line).endsWith("(no time)"));
@@ -117,7 +110,7 @@ class ScheduleTest {
     @Test
     void aPreferredScenarioGetsItsTurnWhenOthersAreLeftOut() {
         List<Scenario> preferred = List.of(Scenarios.named("lose-files").orElseThrow());
-        long first = firstSeed();
+        long first = Seeds.draw();
         for (long seed = first; seed < first + SEEDS; seed++) {
             Plan plan =
                     Schedule.of(Scenarios.all(), preferred, new Powers(3, EVERYTHING), Duration.ofSeconds(42), seed);
@@ -136,7 +129,7 @@ class ScheduleTest {
 
     @Test
     void twoMinutesOfLoseFilesHaveBothKindsHoweverLongRecoveryTakes() {
-        long first = firstSeed();
+        long first = Seeds.draw();
         for (long seed = first; seed < first + SEEDS; seed++) {
             assertThat(lossesOfFiles(Duration.ofMinutes(2), seed))
                     .filteredOn(begin -> begin.until().compareTo(LONG) > 0)
@@ -161,7 +154,7 @@ class ScheduleTest {
     @Test
     void theBalanceRunOfTheChecksHasEveryKindOfChangeHoweverLongEachTakes() {
         List<Scenario> balance = List.of(Scenarios.named("balance").orElseThrow());
-        long first = firstSeed();
+        long first = Seeds.draw();
         for (long seed = first; seed < first + SEEDS; seed++) {
             Plan plan = Schedule.of(balance, new Powers(3, EVERYTHING), Duration.ofSeconds(202), seed);
             assertThat(plan.steps().stream()
@@ -176,7 +169,7 @@ class ScheduleTest {
     /** While another node is down, wiping a disk may destroy the last replica of a record. */
     @Test
     void nothingIsReplacedBesideOtherFaults() {
-        Plan plan = Schedule.of(Scenarios.withoutLongOnes(), new Powers(5, EVERYTHING), LONG, firstSeed());
+        Plan plan = Schedule.of(Scenarios.withoutLongOnes(), new Powers(5, EVERYTHING), LONG, Seeds.draw());
 
         assertThat(plan.steps())
                 .noneMatch(step -> step instanceof Step.Begin begin
@@ -190,7 +183,7 @@ class ScheduleTest {
     @Test
     void aStormOverlaps() {
         Plan plan = Schedule.of(
-                List.of(Scenarios.named("storm").orElseThrow()), new Powers(5, EVERYTHING), LONG, firstSeed());
+                List.of(Scenarios.named("storm").orElseThrow()), new Powers(5, EVERYTHING), LONG, Seeds.draw());
 
         int active = 0;
         int most = 0;

@@ -3,6 +3,7 @@ package io.barnabas.cli.apply.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.apply.rules.Configuration.Layout;
+import io.barnabas.seeds.Seeds;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ class RandomFilesTest {
 
     @Test
     void clustersConvergeOnFilesFromAnyState() {
-        long first = Long.getLong("seed", 1);
+        long first = Seeds.draw();
         for (long seed = first; seed < first + 15; seed++) {
             random = new SplittableRandom(seed);
             try {

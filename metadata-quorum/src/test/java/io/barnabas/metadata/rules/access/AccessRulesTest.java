@@ -2,7 +2,7 @@ package io.barnabas.metadata.rules.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.rules.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.net.InetAddress;
 import java.util.EnumSet;
 import java.util.HashMap;

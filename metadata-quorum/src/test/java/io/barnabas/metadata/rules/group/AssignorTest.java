@@ -2,8 +2,8 @@ package io.barnabas.metadata.rules.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.rules.Seeds;
 import io.barnabas.metadata.rules.group.Assignor.Subscriber;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;

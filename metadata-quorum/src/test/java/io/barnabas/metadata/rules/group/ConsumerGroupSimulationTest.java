@@ -2,10 +2,10 @@ package io.barnabas.metadata.rules.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.rules.Seeds;
 import io.barnabas.metadata.rules.group.Assignor.Subscriber;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

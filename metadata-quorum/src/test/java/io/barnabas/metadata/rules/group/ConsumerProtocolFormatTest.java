@@ -3,7 +3,7 @@ package io.barnabas.metadata.rules.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.barnabas.metadata.rules.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;

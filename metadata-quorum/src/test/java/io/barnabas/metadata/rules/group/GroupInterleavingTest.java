@@ -1,6 +1,6 @@
 package io.barnabas.metadata.rules.group;
 
-import io.barnabas.metadata.rules.Seeds;
+import io.barnabas.seeds.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** Classic groups under members that come, go, stall and crash, and coordinators that fail over. */

@@ -3,7 +3,6 @@ package io.barnabas.metadata.rules.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.barnabas.metadata.rules.Seeds;
 import io.barnabas.metadata.rules.group.GroupResponse.StreamsHeartbeatDone;
 import io.barnabas.metadata.rules.group.streams.StreamsClient;
 import io.barnabas.metadata.rules.group.streams.StreamsStatus;
@@ -11,6 +10,7 @@ import io.barnabas.metadata.rules.group.streams.StreamsStatus.Code;
 import io.barnabas.metadata.rules.group.streams.TaskRole;
 import io.barnabas.metadata.rules.group.streams.Topology;
 import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

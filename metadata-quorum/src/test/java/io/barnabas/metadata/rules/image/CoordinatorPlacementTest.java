@@ -2,7 +2,7 @@ package io.barnabas.metadata.rules.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.rules.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.barnabas.metadata.rules.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.seeds.Seeds;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -15,9 +16,7 @@ class PartitionIdsTest {
 
     @Test
     void packingKeepsThePartitionAndTellsTopicsApart() {
-        String given = System.getProperty("seed", "");
-        long seed = given.isEmpty() ? new SplittableRandom().nextLong() : Long.parseLong(given);
-        System.out.println("seed=" + seed);
+        long seed = Seeds.draw();
         SplittableRandom random = new SplittableRandom(seed);
         Set<UUID> groups = new HashSet<>();
         for (int run = 0; run < RUNS; run++) {

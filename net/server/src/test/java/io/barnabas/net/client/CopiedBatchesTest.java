@@ -8,6 +8,7 @@ import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.BatchIntake;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.seeds.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +152,7 @@ class CopiedBatchesTest {
 
     @Test
     void whateverAndHoweverItIsCutTheCopyIsTheSame() {
-        long first = Long.getLong("seed", System.nanoTime());
+        long first = Seeds.draw();
         for (long seed = first; seed < first + 200; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             List<ByteBuffer> batches = new ArrayList<>();

@@ -17,6 +17,7 @@ import io.barnabas.net.find.rules.KeyFormat;
 import io.barnabas.net.find.rules.Match;
 import io.barnabas.net.find.rules.RecordMatcher;
 import io.barnabas.net.kafka.testing.FakeReplica;
+import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -72,7 +73,7 @@ class PartitionSearchTest {
 
     @Test
     void pagesHaveEveryMatchOnceWhateverTheFiltersAndTheLimit() {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.draw();
         SplittableRandom random = new SplittableRandom(seed);
         while (keys.size() < 2_000) {
             append(

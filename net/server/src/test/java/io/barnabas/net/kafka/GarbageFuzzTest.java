@@ -9,7 +9,7 @@ import io.barnabas.net.kafka.testing.KafkaSocket;
 import io.barnabas.net.kafka.testing.Requests;
 import io.barnabas.net.kafka.testing.ServedBrokerTest;
 import io.barnabas.net.node.KafkaApis;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.ByteBuffer;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.net.client.JsonField;
 import io.barnabas.net.schema.format.value.InvalidJsonException;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.SplittableRandom;

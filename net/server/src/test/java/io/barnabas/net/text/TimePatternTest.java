@@ -3,7 +3,7 @@ package io.barnabas.net.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -2,7 +2,7 @@ package io.barnabas.net.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 

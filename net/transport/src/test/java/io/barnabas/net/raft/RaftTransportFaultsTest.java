@@ -2,6 +2,7 @@ package io.barnabas.net.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.seeds.Seeds;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -40,10 +40,8 @@ class RaftTransportFaultsTest {
 
     @Test
     void raftKeepsItsPromisesOnABadNetwork() throws Exception {
-        String given = System.getProperty("seed", "").trim();
-        long first = given.isEmpty() ? ThreadLocalRandom.current().nextLong(1L << 40) : Long.parseLong(given);
-        int count = given.isEmpty() ? Integer.getInteger("seeds", SEEDS) : 1;
-        System.out.println("seeds " + first + " to " + (first + count - 1) + " (replay one with -Dseed=N)");
+        long first = Seeds.draw();
+        int count = Seeds.count(Integer.getInteger("seeds", SEEDS));
         List<String> failed = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
             List<Future<String>> runs = LongStream.range(first, first + count)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.net.raft.RaftTransportConfig.ServerKind;
+import io.barnabas.seeds.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.DataInputStream;
@@ -187,8 +188,7 @@ class RaftTransportOutagesTest {
         keepLeader();
         String leader = leader();
         long term = cluster.division(leader).getInfo().getCurrentTerm();
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("seed=" + seed);
+        long seed = Seeds.draw();
         SplittableRandom random = new SplittableRandom(seed);
         for (int i = 0; i < 60; i++) {
             String target = cluster.nodes().get(i % 3);

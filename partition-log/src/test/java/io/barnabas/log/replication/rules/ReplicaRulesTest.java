@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barnabas.log.replication.rules.Promises.BrokenPromiseException;
-import io.barnabas.log.rules.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,13 +19,6 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 class ReplicaRulesTest {
 
     private static final int STEPS_IN_A_WALK = 120;
-
-    private static long seed() {
-        String given = System.getProperty("seed", "");
-        long seed = given.isEmpty() ? System.nanoTime() : Long.parseLong(given);
-        System.out.println("seed " + seed);
-        return seed;
-    }
 
     /** {@code -Dsearch.epochs=3} looks at some millions of moments instead of forty thousand, {@code -Dsearch.times=N} longer. */
     @Test
@@ -62,7 +55,7 @@ class ReplicaRulesTest {
 
     private static void assertNoWay(Bounds bounds, int walks) {
         Search search = new Search();
-        SplittableRandom random = new SplittableRandom(seed());
+        SplittableRandom random = new SplittableRandom(Seeds.draw());
         int committed = 0;
         int begunAnew = 0;
         for (int i = 0; i < walks * Integer.getInteger("search.times", 1); i++) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barnabas.log.replication.rules.Promises.BrokenPromiseException;
 import io.barnabas.log.replication.rules.Reversal.Fault;
-import io.barnabas.log.rules.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;

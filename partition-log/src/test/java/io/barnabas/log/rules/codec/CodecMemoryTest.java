@@ -3,7 +3,7 @@ package io.barnabas.log.rules.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.log.rules.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package io.barnabas.metadata.rules.group.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.metadata.rules.Seeds;
 import io.barnabas.metadata.rules.group.streams.StickyTaskAssignor.Candidate;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.barnabas.net.schema.cache.ParserCache;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;

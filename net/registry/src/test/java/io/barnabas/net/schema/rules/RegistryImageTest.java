@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.barnabas.net.kafka.testing.FakeBroker;
 import io.barnabas.net.kafka.testing.FakeReplica;
 import io.barnabas.net.kafka.testing.Requests;
 import io.barnabas.net.security.access.AccessControl;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

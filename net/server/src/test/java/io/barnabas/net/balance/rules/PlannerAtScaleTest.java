@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.balance.rules.ModelCluster.Figures;
+import io.barnabas.seeds.Seeds;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +55,7 @@ class PlannerAtScaleTest {
     @ParameterizedTest
     @EnumSource
     void aPlanIsQuickKeepsTheRulesAndMovesLittleMoreThanItHasTo(Event event) {
-        ModelCluster cluster = after(event, new SplittableRandom(Long.getLong("seed", 1)));
+        ModelCluster cluster = after(event, new SplittableRandom(Seeds.draw()));
         Picture picture = cluster.picture();
         Plan plan = Planner.plan(picture);
         long millis = millisOfPlan(picture);

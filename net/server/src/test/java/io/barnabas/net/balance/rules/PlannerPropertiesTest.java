@@ -11,7 +11,7 @@ import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.balance.rules.ModelCluster.Figures;
 import io.barnabas.net.balance.rules.Picture.NodeState;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,7 +38,7 @@ class PlannerPropertiesTest {
 
     @Test
     void everyRunEndsKeepsTheRulesAndIsNeverUndone() {
-        long first = Long.getLong("seed", 1);
+        long first = Seeds.draw();
         for (long seed = first; seed < first + CLUSTERS; seed++) {
             try {
                 run(new SplittableRandom(seed));

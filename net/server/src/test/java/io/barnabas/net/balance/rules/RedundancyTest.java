@@ -11,6 +11,7 @@ import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.net.balance.rules.ModelCluster.Figures;
 import io.barnabas.net.node.rules.IsrChange;
+import io.barnabas.seeds.Seeds;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -91,7 +92,7 @@ class RedundancyTest {
 
     @Test
     void onlyFailuresAndOperatorsLowerTheNumberOfInSyncReplicas() {
-        long first = Long.getLong("seed", 1);
+        long first = Seeds.draw();
         for (long seed = first; seed < first + 300; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             int factor = random.nextInt(1, 5);

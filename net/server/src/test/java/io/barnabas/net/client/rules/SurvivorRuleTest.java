@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.net.client.ReplicaCondition;
 import io.barnabas.net.client.ReplicaCondition.End;
 import io.barnabas.net.client.ReplicaRemains;
+import io.barnabas.seeds.Seeds;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -104,7 +105,7 @@ class SurvivorRuleTest {
 
     @Test
     void withinAnEpochTheChoiceKeepsTheMostOffsetsAndIsNeverObjectedTo() {
-        long seed = Long.getLong("seed", 45);
+        long seed = Seeds.draw();
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 5_000; round++) {
             Map<Integer, ReplicaRemains> replicas = new HashMap<>();

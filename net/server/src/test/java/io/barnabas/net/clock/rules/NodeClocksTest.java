@@ -3,7 +3,7 @@ package io.barnabas.net.clock.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.clock.rules.NodeClocks.Reading;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.compare.rules.RecordTally.Entry;
 import io.barnabas.net.compare.rules.RecordTally.Range;
+import io.barnabas.seeds.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +75,7 @@ class RecordTallyTest {
 
     @Test
     void compactionChangesNothingButALostLatestRecordDoes() {
-        long first = Long.getLong("seed", 1);
+        long first = Seeds.draw();
         for (long seed = first; seed < first + 200; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             List<Entry> log = new ArrayList<>();

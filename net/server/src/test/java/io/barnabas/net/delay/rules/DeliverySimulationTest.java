@@ -3,7 +3,7 @@ package io.barnabas.net.delay.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.delay.header.ScheduleHeaders;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

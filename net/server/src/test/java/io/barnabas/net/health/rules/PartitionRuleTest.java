@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.health.rules.NodeReport.Leadership;
 import io.barnabas.net.health.rules.PartitionHealth.State;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

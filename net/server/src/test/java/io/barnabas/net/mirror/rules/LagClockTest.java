@@ -2,6 +2,7 @@ package io.barnabas.net.mirror.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -49,7 +50,7 @@ class LagClockTest {
     /** Producers write, fetches are delayed, lost or answered by a new leader that knows too little, and commits stall. */
     @Test
     void theLagIsNeverBelowTheAgeOfTheOldestMissingRecord() {
-        long first = Long.getLong("seed", System.nanoTime());
+        long first = Seeds.draw();
         for (long seed = first; seed < first + 200; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             LagClock lag = new LagClock();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.net.share.rules.Acknowledgement.Kind;
 import io.barnabas.net.share.rules.ShareLedger.Demand;
 import io.barnabas.net.share.rules.ShareLedger.Refusal;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.seeds.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.StringWriter;
 import java.math.BigDecimal;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A value is stored as it was written, or refused. {@code -Dseed=N} replays the generated values. */
 class AvroValuesTest {
-    private static final long SEED = Long.getLong("seed", 1);
+    private static final long SEED = Seeds.draw();
     private static final Map<String, String> TYPES = Map.of(
             "DEC2", "{'type':'bytes','logicalType':'decimal','precision':9,'scale':2}",
             "DEC4", "{'type':'bytes','logicalType':'decimal','precision':9,'scale':4}",

@@ -12,7 +12,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.barnabas.net.schema.format.ParsedSchema;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Generated pairs of schemas, with networknt's validator on the original texts as the oracle. {@code -Dseed=N} replays a run. */
 class JsonCompatibilityPropertyTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final long SEED = Long.getLong("seed", 1);
+    private static final long SEED = Seeds.draw();
     private static final int PAIRS = Integer.getInteger("pairs", Seeds.bound(500, 3000));
 
     @Test

@@ -17,6 +17,7 @@ import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.Timestamps;
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.seeds.Seeds;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A value is stored as it was written, or refused, and all of a record is shown. {@code -Dseed=N} replays the generated values. */
 class ProtobufValuesTest {
-    private static final long SEED = Long.getLong("seed", 1);
+    private static final long SEED = Seeds.draw();
     private static final String ROW = proto3("""
             import "google/protobuf/any.proto";
             import "google/protobuf/duration.proto";

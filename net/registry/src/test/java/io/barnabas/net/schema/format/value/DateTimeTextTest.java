@@ -3,6 +3,7 @@ package io.barnabas.net.schema.format.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.seeds.Seeds;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DateTimeTextTest {
-    private static final long SEED = Long.getLong("seed", 1);
+    private static final long SEED = Seeds.draw();
 
     @ParameterizedTest
     @ValueSource(

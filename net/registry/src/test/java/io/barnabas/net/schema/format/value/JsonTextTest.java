@@ -3,6 +3,7 @@ package io.barnabas.net.schema.format.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.seeds.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class JsonTextTest {
-    private static final long SEED = Long.getLong("seed", 1);
+    private static final long SEED = Seeds.draw();
 
     @Test
     void generatedTextsComeBackThroughUtf8() throws Exception {

@@ -1,0 +1,2 @@
+/** The seeds of the randomized tests in all modules. */
+package io.barnabas.seeds;
