@@ -198,6 +198,11 @@ class LogDirectoriesTest {
                 assertThat(now.replica(group).resolve("log"))
                         .isDirectoryContaining(
                                 file -> file.getFileName().toString().equals("00000000000000000007.log"));
+                directories.setAsideStrays();
+                assertThat(directories.setAside().list()).hasSize(stop == 3 ? 1 : 0);
+                for (SetAsideLog original : directories.setAside().list()) {
+                    directories.setAside().delete(original.id());
+                }
                 for (String id : List.of("a", "b", "c")) {
                     try (Stream<Path> left = Files.list(home.resolve(id).resolve("partitions"))) {
                         assertThat(left).hasSize(id.equals(now.id()) ? 1 : 0);
@@ -235,7 +240,7 @@ class LogDirectoriesTest {
     }
 
     @Test
-    void aReplicaThatBeginsAnewElsewhereForgetsItsOldFilesWhenTheyAreBack() throws Exception {
+    void aReplicaThatBeginsAnewElsewhereSetsItsOldFilesAsideWhenTheyAreBack() throws Exception {
         String old;
         try (LogDirectories directories = open()) {
             run(directories);
@@ -255,7 +260,14 @@ class LogDirectoriesTest {
         }
         try (LogDirectories directories = open()) {
             assertThat(homeOf(directories, group)).isEqualTo(fresh);
-            assertThat(home.resolve(old).resolve("partitions")).isEmptyDirectory();
+            directories.setAsideStrays();
+        }
+        try (LogDirectories directories = open()) {
+            assertThat(directories.setAside().list()).singleElement().satisfies(log -> {
+                assertThat(log.topic()).isEqualTo(NAME.topic());
+                assertThat(log.path()).startsWith(home.resolve(old));
+                assertThat(log.path().resolve("log/00000000000000000007.log")).isNotEmptyFile();
+            });
         }
     }
 
