@@ -73,6 +73,20 @@ public sealed interface MetadataCommand {
             kept = Map.copyOf(kept);
         }
 
+        public RegisterNode withoutKept() {
+            return new RegisterNode(
+                    clusterId,
+                    nodeId,
+                    incarnation,
+                    listeners,
+                    metadataAddress,
+                    partitionAddress,
+                    rack,
+                    storage,
+                    Map.of(),
+                    newestLevel);
+        }
+
         /** Registers a node that still has its storage, or never had another. */
         public RegisterNode(
                 String clusterId,

@@ -167,10 +167,6 @@ final class ClusterParts {
             NodeRecovery recovery)
             throws NodeStartException {
         UUID disks = UUID.nameUUIDFromBytes(directory.id().getBytes(StandardCharsets.UTF_8));
-        boolean isKnown = quorum.image()
-                .node(config.nodeId())
-                .filter(node -> node.storage().equals(disks))
-                .isPresent();
         Membership member = new Membership(
                 quorum,
                 control,
@@ -186,7 +182,7 @@ final class ClusterParts {
                         config.raft().partitionAddress().toString(),
                         config.rack(),
                         disks,
-                        isKnown ? Map.of() : host.incarnations(),
+                        host.incarnations(),
                         FeatureLevels.NEWEST));
         synchronized (stopSteps) {
             stopSteps.requireStarting();

@@ -147,8 +147,19 @@ final class Membership {
                 ? quorum.propose(new MetadataCommand.InitClusterAtLevel(registration.clusterId(), FeatureLevels.NEWEST))
                 : CompletableFuture.completedFuture(null);
         long registeredNs = System.nanoTime();
-        named.thenCompose(result -> result instanceof CommandResult.Refused ? named : quorum.propose(registration))
+        named.thenCompose(result ->
+                        result instanceof CommandResult.Refused ? named : quorum.propose(shortestRegistration()))
                 .whenCompleteAsync((result, error) -> registered(result, error, registeredNs), control);
+    }
+
+    /** The list of replicas matters only if the node last ran on other disks, which an image shows only after it has caught up. */
+    private MetadataCommand.RegisterNode shortestRegistration() {
+        return quorum.image()
+                        .node(registration.nodeId())
+                        .filter(node -> node.storage().equals(registration.storage()))
+                        .isPresent()
+                ? registration.withoutKept()
+                : registration;
     }
 
     private void registered(CommandResult result, Throwable error, long registeredNs) {
