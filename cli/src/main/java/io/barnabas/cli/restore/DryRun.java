@@ -74,7 +74,7 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
 
     private void askCluster(Target cluster) {
         check(() -> {
-            RestoredTopics topics = new RestoredTopics(plan, request, cluster, notes);
+            RestoredTopics topics = new RestoredTopics(plan.topics(), request, cluster, notes);
             topics.noteChanges(
                     topics.check(), plan.cluster().isPresent() && plan.root().isPresent());
         });

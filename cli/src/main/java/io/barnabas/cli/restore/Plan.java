@@ -9,6 +9,7 @@ import io.barnabas.net.backup.read.PartitionBackup;
 import io.barnabas.net.backup.read.StoredCluster;
 import io.barnabas.net.backup.read.StoredTopic;
 import io.barnabas.net.backup.rules.RestoreMark;
+import io.barnabas.net.client.RecordSource;
 import io.barnabas.net.storage.StorageUrl;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,19 @@ record Plan(
             int partitions,
             Map<String, String> settings,
             Map<String, String> inherited,
-            List<PartitionBackup> records) {
+            List<? extends RecordSource> records) {
+
+        /** The partitions that are read from a backup. */
+        List<PartitionBackup> backups() {
+            return records.stream()
+                    .filter(PartitionBackup.class::isInstance)
+                    .map(PartitionBackup.class::cast)
+                    .toList();
+        }
+
+        PartitionBackup backup(int partition) {
+            return (PartitionBackup) records.get(partition);
+        }
 
         boolean isRegistry() {
             return name.equals(SCHEMAS);
@@ -66,7 +79,7 @@ record Plan(
 
         /** Returns what a partition lacks, including an end that the backup cannot prove. */
         List<Gap> gaps(int partition) {
-            PartitionBackup backup = records.get(partition);
+            PartitionBackup backup = backup(partition);
             List<Gap> gaps = new ArrayList<>(backup.gaps());
             if (!backup.isCut()
                     && (backup.isRebuilt() || stored.unfinishedRestore().isPresent())) {
@@ -98,7 +111,7 @@ record Plan(
     }
 
     /** A partition whose records are restored, with its name in the cluster that is restored into. */
-    record Partition(TopicPartition id, PartitionBackup backup) {
+    record Partition(TopicPartition id, RecordSource backup) {
 
         long offsets() {
             return backup.endOffset() - backup.startOffset();
@@ -112,8 +125,9 @@ record Plan(
 
     /** Refuses to copy without archived objects: a copy could not take their records later. */
     void requireReadable() {
-        List<String> archived = partitionsOf(topics).stream()
-                .flatMap(partition -> partition.backup().archivedObjects().stream())
+        List<String> archived = topics.stream()
+                .flatMap(topic -> topic.backups().stream())
+                .flatMap(backup -> backup.archivedObjects().stream())
                 .map(key -> source.id() + "/" + key)
                 .toList();
         if (!archived.isEmpty()) {

@@ -132,7 +132,7 @@ final class Planner {
                 .filter(topic -> {
                     long keptMs = DynamicKeys.STORAGE_BACKUP_RETENTION_MS.in(
                             topic.stored().nodeSettings());
-                    return topic.records().stream()
+                    return topic.backups().stream()
                             .anyMatch(partition ->
                                     partition.startOffset() > 0 && partition.uploadedMs() - keptMs > untilMs);
                 })
@@ -149,7 +149,7 @@ final class Planner {
         for (Plan.Topic topic : topics) {
             Optional<Long> metadataMs =
                     topic.stored().backup().map(backup -> backup.name().timeMs());
-            long uploadedMs = topic.records().stream()
+            long uploadedMs = topic.backups().stream()
                     .mapToLong(PartitionBackup::uploadedMs)
                     .max()
                     .orElse(0);

@@ -6,9 +6,9 @@ import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.rules.Work;
 import io.barnabas.net.Causes;
-import io.barnabas.net.backup.read.PartitionBackup;
 import io.barnabas.net.client.CopiedBatches;
 import io.barnabas.net.client.KafkaConnection;
+import io.barnabas.net.client.RecordSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -120,7 +120,7 @@ final class RecordCopy implements AutoCloseable {
             this.id = id;
         }
 
-        void copy(PartitionBackup backup, long copyEnd, Supplier<SourceRecords.Scan> scans)
+        void copy(RecordSource backup, long copyEnd, Supplier<SourceRecords.Scan> scans)
                 throws ExecutionException, InterruptedException {
             for (long end = copyEnd;
                     !copyFrom(backup.reader(end), end == 0 ? Optional.of(scans.get()) : Optional.empty()); ) {
@@ -130,7 +130,7 @@ final class RecordCopy implements AutoCloseable {
         }
 
         /** Returns false when the copy ends elsewhere, as when an earlier run's last request was still under way. */
-        private boolean copyFrom(PartitionBackup.Reader reader, Optional<SourceRecords.Scan> scan)
+        private boolean copyFrom(RecordSource.Reader reader, Optional<SourceRecords.Scan> scan)
                 throws ExecutionException, InterruptedException {
             Callable<Optional<CopiedBatches>> download = () -> {
                 Optional<CopiedBatches> batches = reader.next();

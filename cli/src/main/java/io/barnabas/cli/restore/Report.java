@@ -60,9 +60,8 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
     }
 
     private static Map<String, Object> row(Plan.Topic topic, int partition, boolean differs, boolean isJson) {
-        Optional<PartitionBackup> backup = topic.records().isEmpty()
-                ? Optional.empty()
-                : Optional.of(topic.records().get(partition));
+        Optional<PartitionBackup> backup =
+                topic.records().isEmpty() ? Optional.empty() : Optional.of(topic.backup(partition));
         List<Gap> gaps = new ArrayList<>(backup.isPresent() ? topic.gaps(partition) : List.of());
         if (differs) {
             gaps.addFirst(new Gap(
@@ -183,8 +182,8 @@ record Report(Plan plan, Restoration.Done done, Notes notes, boolean isDryRun) {
                 }
             }
         }
-        boolean isCertain = Plan.partitionsOf(plan.topics()).stream()
-                .map(Plan.Partition::backup)
+        boolean isCertain = plan.topics().stream()
+                .flatMap(topic -> topic.backups().stream())
                 .anyMatch(backup -> backup.archivedObjects().isEmpty()
                         && backup.gaps().stream().anyMatch(Gap::isLoss));
         List<String> failures = notes.failures();

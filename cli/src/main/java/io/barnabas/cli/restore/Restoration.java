@@ -25,7 +25,7 @@ final class Restoration {
 
     static Done run(Plan plan, Request request, Target target, Notes notes) {
         plan.requireReadable();
-        RestoredTopics topics = new RestoredTopics(plan, request, target, notes);
+        RestoredTopics topics = new RestoredTopics(plan.topics(), request, target, notes);
         List<Plan.Topic> unfinished = topics.check();
         Optional<RestoredSettings> cluster =
                 plan.cluster().map(backup -> new RestoredSettings(backup, target, notes, false));
@@ -36,7 +36,7 @@ final class Restoration {
         boolean canTier = topics.create(unfinished);
         SourceRecords source = new SourceRecords();
         try (RecordCopy records = new RecordCopy(target, topics::requireSame, notes)) {
-            Verification verification = new Verification(plan, target, source, notes);
+            Verification verification = new Verification(plan.topics(), plan.positions(), target, source, notes);
             RetentionWarnings.warn(unfinished, verification::setting, notes);
             long begunNs = System.nanoTime();
             long bytes = records.copy(

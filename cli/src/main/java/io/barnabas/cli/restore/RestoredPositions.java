@@ -26,6 +26,9 @@ import java.util.stream.Collectors;
  */
 final class RestoredPositions {
 
+    /** The positions of each topic's own backup, if it has one. */
+    static final RestoredPositions UNMOVED = new RestoredPositions(Set.of(), Optional.empty());
+
     /** The number of earlier backups that are tried. With the default interval, positions move back by 20 minutes at most. */
     private static final int EARLIER_BACKUPS = 20;
 
@@ -55,13 +58,13 @@ final class RestoredPositions {
                 .filter(topic -> !topic.isRegistry())
                 .collect(Collectors.toMap(
                         topic -> topic.stored().entry().id(),
-                        topic -> topic.records().stream()
+                        topic -> topic.backups().stream()
                                 .map(PartitionBackup::endOffset)
                                 .toList())));
         Set<Uploads.Log> behind = newest.map(backup -> uploads.behind(backup.all(BackupEntry.Topic.class)))
                 .orElse(Set.of());
         if (behind.isEmpty() || topics.size() == 1) {
-            return new RestoredPositions(Set.of(), Optional.empty());
+            return UNMOVED;
         }
         Set<Uploads.Log> left = behind;
         Optional<MetadataBackup> best = Optional.empty();

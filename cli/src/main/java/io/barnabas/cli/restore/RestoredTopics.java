@@ -38,15 +38,15 @@ final class RestoredTopics {
     private static final String MARKS_GROUP = "barnabas-restore";
     private static final String TIERED = TopicConfigs.REMOTE_STORAGE_ENABLE.name();
 
-    private final Plan plan;
+    private final List<Plan.Topic> all;
     private final Request request;
     private final Target target;
     private final Notes notes;
     /** The ids of the copies that this run has created or adopted. */
     private final Map<String, Uuid> ids = new HashMap<>();
 
-    RestoredTopics(Plan plan, Request request, Target target, Notes notes) {
-        this.plan = plan;
+    RestoredTopics(List<Plan.Topic> all, Request request, Target target, Notes notes) {
+        this.all = all;
         this.request = request;
         this.target = target;
         this.notes = notes;
@@ -57,7 +57,7 @@ final class RestoredTopics {
         List<Plan.Topic> unfinished = unfinished();
         create(unfinished, hasStore(), true);
         if (request.isWholeCluster()) {
-            Set<String> planned = Set.copyOf(names(plan.topics()));
+            Set<String> planned = Set.copyOf(names(all));
             target.settingsOf(name -> !planned.contains(name))
                     .forEach((name, settings) -> RestoreMark.parse(settings.get(Copies.FOLLOWS))
                             .ifPresent(mark -> notes.failed("topic '" + name + "' remains unfinished: a restore with "
@@ -67,14 +67,14 @@ final class RestoredTopics {
     }
 
     private List<Plan.Topic> unfinished() {
-        Map<String, Map<String, String>> present = present(plan.topics());
+        Map<String, Map<String, String>> present = present(all);
         Map<TopicPartition, OffsetAndMetadata> opened = request.isWholeCluster() && !present.isEmpty()
                 ? target.ask(
                         admin -> admin.listConsumerGroupOffsets(MARKS_GROUP).partitionsToOffsetAndMetadata())
                 : Map.of();
         List<Plan.Topic> unfinished = new ArrayList<>();
         List<String> taken = new ArrayList<>();
-        for (Plan.Topic topic : plan.topics()) {
+        for (Plan.Topic topic : all) {
             Map<String, String> settings = present.get(topic.name());
             String follows = settings == null ? "" : settings.getOrDefault(Copies.FOLLOWS, "");
             OffsetAndMetadata kept = opened.get(new TopicPartition(topic.name(), 0));

@@ -24,7 +24,7 @@ final class RetentionWarnings {
                     setting.apply(topic, TopicConfig.RETENTION_MS_CONFIG).strip();
             if (policy.contains(TopicConfig.CLEANUP_POLICY_DELETE)
                     && retention.matches("\\d{1,18}")
-                    && topic.records().stream()
+                    && topic.backups().stream()
                             .anyMatch(partition -> partition.hasSegmentBefore(nowMs - Long.parseLong(retention)))) {
                 expiring.add(topic.name());
             }

@@ -1,7 +1,7 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.net.backup.read.PartitionBackup;
 import io.barnabas.net.client.CopiedBatches;
+import io.barnabas.net.client.RecordSource;
 import io.barnabas.net.compare.RecordReader;
 import io.barnabas.net.compare.rules.RecordTally;
 import io.barnabas.net.schema.format.SchemaId;
@@ -136,7 +136,7 @@ final class SourceRecords {
         Summary known = summaries.get(partition.id());
         if (known == null || !known.range().equals(range)) {
             Scan scan = begin(partition.id(), range);
-            PartitionBackup.Reader reader = partition.backup().reader(0);
+            RecordSource.Reader reader = partition.backup().reader(0);
             long offset = partition.backup().startOffset();
             for (Optional<CopiedBatches> next = reader.next(); next.isPresent(); next = reader.next()) {
                 scan.add(next.get());

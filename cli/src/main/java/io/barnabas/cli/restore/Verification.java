@@ -35,7 +35,8 @@ final class Verification {
 
     private static final String REPLICAS = "replication factor";
 
-    private final Plan plan;
+    private final List<Plan.Topic> all;
+    private final RestoredPositions positions;
     private final Target target;
     private final SourceRecords records;
     private final Notes notes;
@@ -44,13 +45,14 @@ final class Verification {
     private final Map<String, Plan.Topic> topics = new HashMap<>();
 
     /** Reads the settings of the copies, which must all exist. */
-    Verification(Plan plan, Target target, SourceRecords records, Notes notes) {
-        this.plan = plan;
+    Verification(List<Plan.Topic> all, RestoredPositions positions, Target target, SourceRecords records, Notes notes) {
+        this.all = all;
+        this.positions = positions;
         this.target = target;
         this.records = records;
         this.notes = notes;
         this.reader = new ClusterReader(target.cluster(), target.admin());
-        plan.topics().forEach(topic -> topics.put(topic.name(), topic));
+        all.forEach(topic -> topics.put(topic.name(), topic));
         this.inForce = target.retries().call(() -> reader.settings(topics.keySet()));
     }
 
@@ -96,7 +98,7 @@ final class Verification {
         Description source = new Description();
         Description result = new Description();
         target.retries().call(() -> reader.topics(result, topics.keySet()));
-        plan.topics().forEach(topic -> describe(topic, source));
+        all.forEach(topic -> describe(topic, source));
         target.settingsOf(closed::contains).forEach((name, settings) -> {
             source.topicId(name, Objects.requireNonNull(topics.get(name)).mark().toString());
             result.topicId(name, settings.getOrDefault(Copies.FOLLOWS, "none"));
@@ -134,7 +136,7 @@ final class Verification {
     }
 
     private Stream<TopicPartition> ids(Predicate<Plan.Topic> which) {
-        return plan.topics().stream()
+        return all.stream()
                 .filter(which)
                 .flatMap(topic ->
                         IntStream.range(0, topic.partitions()).mapToObj(i -> new TopicPartition(topic.name(), i)));
@@ -166,7 +168,7 @@ final class Verification {
 
     private void compareRecords(Description source, Description result) {
         Map<TopicPartition, Plan.Partition> partitions = new LinkedHashMap<>();
-        Plan.partitionsOf(plan.topics()).forEach(partition -> partitions.put(partition.id(), partition));
+        Plan.partitionsOf(all).forEach(partition -> partitions.put(partition.id(), partition));
         // A partition that this run has not copied from its beginning is read from the backup too.
         long offsets = partitions.values().stream()
                 .mapToLong(partition -> partition.offsets() * (records.isRead(partition.id()) ? 1 : 2))
@@ -215,7 +217,7 @@ final class Verification {
 
     private List<Difference> comparePositions() {
         List<Difference> differences = new ArrayList<>();
-        plan.positions().forEachPage(plan.topics(), page -> {
+        positions.forEachPage(all, page -> {
             Description source = new Description();
             Description result = new Description();
             for (BackupEntry.Group group : page) {

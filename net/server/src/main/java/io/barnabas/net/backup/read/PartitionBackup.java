@@ -8,6 +8,7 @@ import io.barnabas.log.tier.rules.RemoteIndex;
 import io.barnabas.log.tier.rules.RemoteSegment;
 import io.barnabas.net.Causes;
 import io.barnabas.net.client.CopiedBatches;
+import io.barnabas.net.client.RecordSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
  * The records that a store has of one partition, between offsets that are fixed when it is examined. The cluster that wrote
  * them may still run, and merge or compact their objects meanwhile. For one thread at a time.
  */
-public final class PartitionBackup {
+public final class PartitionBackup implements RecordSource {
 
     private final StoredPartition stored;
     private final OptionalLong untilMs;
@@ -120,12 +121,12 @@ public final class PartitionBackup {
         return OptionalLong.empty();
     }
 
-    /** The log start offset. */
+    @Override
     public long startOffset() {
         return startOffset;
     }
 
-    /** The offset after the last one that is restored. */
+    @Override
     public long endOffset() {
         return endOffset;
     }
@@ -161,6 +162,7 @@ public final class PartitionBackup {
     }
 
     /** The bytes of the segments that have the records from an offset on. */
+    @Override
     public long bytesFrom(long offset) {
         long from = Math.max(offset, startOffset);
         return segments()
@@ -181,7 +183,7 @@ public final class PartitionBackup {
                 .takeWhile(segment -> Math.max(segment.fromOffset(), startOffset) < endOffset);
     }
 
-    /** Returns the reader for a copy that ends at an offset. */
+    @Override
     public Reader reader(long copyEnd) {
         Reader reader = new Reader(endOffset, OptionalLong.empty());
         reader.copyEnd = copyEnd;
@@ -190,7 +192,7 @@ public final class PartitionBackup {
     }
 
     /** A reader of the batches that a copy takes, in order. It leaves out what is lost, and notes that among the gaps. */
-    public final class Reader {
+    public final class Reader implements RecordSource.Reader {
         private final long end;
         /** If present, chunks without a later timestamp are passed over. */
         private final OptionalLong afterMs;
@@ -207,7 +209,7 @@ public final class PartitionBackup {
             this.afterMs = afterMs;
         }
 
-        /** Returns the next batches; empty when the copy has reached the end. */
+        @Override
         public Optional<CopiedBatches> next() throws IOException {
             if (copyEnd >= end) {
                 return Optional.empty();

@@ -1,0 +1,60 @@
+package io.barnabas.cli.restore;
+
+import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.Progress;
+import io.barnabas.net.backup.read.StoredTopic;
+import io.barnabas.net.backup.rules.BackupEntry;
+import io.barnabas.net.backup.rules.RestoreMark;
+import io.barnabas.net.client.RecordSource;
+import io.barnabas.net.compare.rules.Comparison;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.kafka.clients.admin.Admin;
+
+/**
+ * The steps of a {@link Restoration} for one topic whose records do not come from a backup.
+ *
+ * @param mark identifies the records, so that only a run with the same ones resumes the copy
+ * @param replicationFactor empty for the cluster's default
+ * @param partitions the records by partition number
+ */
+public record TopicRestore(
+        String name,
+        RestoreMark mark,
+        Optional<Short> replicationFactor,
+        Map<String, String> settings,
+        List<? extends RecordSource> partitions) {
+
+    /** Creates or resumes the topic, fills it and opens it to clients. Returns how it differs from its source. */
+    public Comparison run(ClusterClient cluster, Admin admin, Progress progress) {
+        Notes notes = new Notes(progress);
+        Target target = new Target(cluster, admin, new Retries(notes), MetadataLag.USUAL);
+        Request request = new Request(
+                List.of(name), Optional.empty(), OptionalLong.empty(), Optional.empty(), replicationFactor, settings);
+        StoredTopic withoutBackup = new StoredTopic(
+                new BackupEntry.Topic("", name, partitions.size(), 0, settings, "", Map.of()), Optional.empty());
+        List<Plan.Topic> topic =
+                List.of(new Plan.Topic(name, withoutBackup, mark, partitions.size(), settings, Map.of(), partitions));
+        RestoredTopics copy = new RestoredTopics(topic, request, target, notes);
+        boolean canTier = copy.create(copy.check());
+        SourceRecords source = new SourceRecords();
+        try (RecordCopy records = new RecordCopy(target, copy::requireSame, notes)) {
+            Verification verification = new Verification(topic, RestoredPositions.UNMOVED, target, source, notes);
+            records.copy(
+                    Plan.partitionsOf(topic),
+                    partition -> source.begin(partition.id(), verification.rangeOf(partition)));
+            copy.requireSame();
+            copy.trim(topic);
+            Comparison comparison = verification.compare(topic, request, canTier);
+            copy.requireSame();
+            copy.open(topic);
+            return comparison;
+        } catch (CommandFailedException e) {
+            notes.progress("the restore did not finish; run the same command to resume it");
+            throw e;
+        }
+    }
+}
