@@ -43,6 +43,11 @@ final class DirectoryState implements Closeable {
         return state;
     }
 
+    /** Returns the state for a log that was set aside, which has nothing outside of its directory. */
+    static DirectoryState none() {
+        return new DirectoryState();
+    }
+
     private void readStates(Path directory) {
         Path states = StoredReplicas.directoryIn(directory);
         if (!Files.isDirectory(states)) {

@@ -102,6 +102,9 @@ public final class Inspection {
     }
 
     private DirectoryState readState() throws IOException {
+        if (whole.isEmpty() && found.getFirst().isSetAside()) {
+            return DirectoryState.none();
+        }
         return DirectoryState.read(whole.or(() -> found.getFirst().dataDirectory()));
     }
 

@@ -1,9 +1,11 @@
 package io.barnabas.log.inspect;
 
 import io.barnabas.log.journal.JournaledWrite;
+import io.barnabas.log.segment.SegmentWalk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Compares a log with its recovery point and its writes in the journal, as the next start will. */
@@ -17,6 +19,25 @@ final class JournalCheck {
      * @param batches the number of batches that only the journal has
      */
     record Replayed(long endOffset, long batches) {}
+
+    /** Checks a file of batches that were set aside from the journal. */
+    static Replayed ofSetAside(Path file, long segmentsEnd, Consumer<Finding> findings) throws IOException {
+        long end = segmentsEnd;
+        long batches = 0;
+        try (SegmentWalk walk = new SegmentWalk(file)) {
+            for (SegmentWalk.Step step = walk.next(0); step != null; step = walk.next(0)) {
+                Optional<String> fault = SetAsideFiles.faultOf(step);
+                if (fault.isPresent()) {
+                    findings.accept(Finding.damage(file, fault.get()));
+                } else if (step instanceof SegmentWalk.Batch batch
+                        && batch.header().nextOffset() > end) {
+                    batches++;
+                    end = batch.header().nextOffset();
+                }
+            }
+        }
+        return new Replayed(end, batches);
+    }
 
     /** @param segmentsEnd the offset at which the segments end once a start has cut what is torn */
     static Replayed run(

@@ -108,6 +108,9 @@ public final class LogDump {
                 segment(segments.get(i));
             }
         }
+        if (replica.journaled().isPresent()) {
+            segment(new SegmentPath(0, replica.journaled().get()));
+        }
         journal();
         if (replica.only().isEmpty()) {
             index();

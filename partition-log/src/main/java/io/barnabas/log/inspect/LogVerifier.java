@@ -131,8 +131,9 @@ public final class LogVerifier {
                 }
             }
             if (replica.only().isEmpty()) {
-                JournalCheck.Replayed replayed =
-                        JournalCheck.run(replica, state, start, Math.min(end, tornAt), findings);
+                JournalCheck.Replayed replayed = replica.journaled().isPresent()
+                        ? JournalCheck.ofSetAside(replica.journaled().get(), Math.min(end, tornAt), findings)
+                        : JournalCheck.run(replica, state, start, Math.min(end, tornAt), findings);
                 journaledBatches = replayed.batches();
                 if (whole) {
                     checkEnd(replayed.endOffset());
@@ -224,7 +225,7 @@ public final class LogVerifier {
             return;
         }
         SegmentPath first = segments.getFirst();
-        if (first.baseOffset() > start) {
+        if (first.baseOffset() > start && !(start == 0 && replica.isSetAside())) {
             findings.accept(new Finding(
                     Finding.Severity.DAMAGE,
                     first.file(),

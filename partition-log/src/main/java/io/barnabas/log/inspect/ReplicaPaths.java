@@ -1,5 +1,6 @@
 package io.barnabas.log.inspect;
 
+import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.segment.SegmentWalk;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -33,8 +34,8 @@ public record ReplicaPaths(
         Optional<UUID> partitionId,
         Optional<Path> dataDirectory) {
 
-    private static final Pattern SEGMENT = Pattern.compile("(\\d{20})\\.log");
-    private static final Pattern SWAP = Pattern.compile("(\\d{20})\\.log\\.swap");
+    static final Pattern SEGMENT = Pattern.compile("(\\d{20})\\.log");
+    static final Pattern SWAP = Pattern.compile("(\\d{20})\\.log\\.swap");
 
     /**
      * A segment file.
@@ -73,7 +74,7 @@ public record ReplicaPaths(
         if (logDirectory.isPresent()) {
             return inDirectory(logDirectory.get().resolve("partitions"));
         }
-        if (Files.isDirectory(path.resolve("log")) || isReplicaDirectory(path)) {
+        if (Files.isDirectory(path.resolve("log")) || isReplicaDirectory(path) || isSetAside(path)) {
             return List.of(ofSegments(path.resolve("log"), Optional.empty()));
         }
         boolean holdsSegments = ReadOnlyFiles.INSTANCE.list(path).stream()
@@ -107,6 +108,22 @@ public record ReplicaPaths(
                 && partitionId(path).isPresent();
     }
 
+    private static boolean isSetAside(Path directory) {
+        return directory.toString().endsWith(".aside") || Files.exists(directory.resolve(SetAsideLog.JOURNALED));
+    }
+
+    /** Whether the files were set aside. Such a log may begin at any offset. */
+    boolean isSetAside() {
+        return root.filter(ReplicaPaths::isSetAside).isPresent();
+    }
+
+    /** The file with the batches that were set aside from the journal, if there is one. */
+    Optional<Path> journaled() {
+        return root.filter(_ -> only.isEmpty())
+                .map(directory -> directory.resolve(SetAsideLog.JOURNALED))
+                .filter(Files::exists);
+    }
+
     private static List<ReplicaPaths> inDirectory(Path partitions) throws IOException {
         List<ReplicaPaths> found = new ArrayList<>();
         for (Path root : ReadOnlyFiles.INSTANCE.list(partitions)) {
@@ -121,7 +138,9 @@ public record ReplicaPaths(
         Path parent = segments.getParent();
         if (!segments.endsWith("log")
                 || parent == null
-                || !(isReplicaDirectory(parent) || Files.exists(parent.resolve("partition.properties")))) {
+                || !(isReplicaDirectory(parent)
+                        || isSetAside(parent)
+                        || Files.exists(parent.resolve("partition.properties")))) {
             return new ReplicaPaths(segments, only, Optional.empty(), Optional.empty(), Optional.empty());
         }
         Optional<UUID> partitionId = partitionId(parent);

@@ -56,6 +56,11 @@ public final class SegmentWalk implements Closeable {
         this.size = channel.size();
     }
 
+    /** Continues at a {@link #position} that an earlier walk has reached. */
+    public void seek(long reached) {
+        position = reached;
+    }
+
     /** Bytes of the file. */
     public long size() {
         return size;
