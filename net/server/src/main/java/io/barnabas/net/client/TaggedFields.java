@@ -10,7 +10,7 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 /** The tagged fields (KIP-482) of one part of a response, read and written as texts or as lists of 8-byte numbers. */
 public record TaggedFields(List<RawTaggedField> fields) {
 
-    private Optional<byte[]> find(int tag) {
+    Optional<byte[]> find(int tag) {
         return fields.stream().filter(field -> field.tag() == tag).findFirst().map(RawTaggedField::data);
     }
 

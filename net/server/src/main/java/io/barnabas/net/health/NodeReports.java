@@ -6,6 +6,7 @@ import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.net.client.RemoteCondition;
 import io.barnabas.net.client.ReplicaCondition;
 import io.barnabas.net.client.ScheduleCondition;
+import io.barnabas.net.client.SetAsideSummary;
 import io.barnabas.net.client.TaggedFields;
 import io.barnabas.net.health.rules.Disk;
 import io.barnabas.net.health.rules.NodeReport;
@@ -142,7 +143,7 @@ public final class NodeReports {
                             new TopicPartition(words[0], Integer.parseInt(words[1])),
                             new NodeReport.Replica("", 0, Optional.of(words[2]), Optional.empty(), false));
                 });
-        return new NodeReport(disks, replicas, schedules);
+        return new NodeReport(disks, replicas, schedules, SetAsideSummary.in(response));
     }
 
     private static Optional<Leadership> leadership(DescribeLogDirsPartition described) {

@@ -9,6 +9,8 @@ import io.barnabas.net.balance.Loads;
 import io.barnabas.net.client.RemoteCondition;
 import io.barnabas.net.client.ReplicaCondition;
 import io.barnabas.net.client.ReplicaRemains;
+import io.barnabas.net.client.SetAsideMessages;
+import io.barnabas.net.client.SetAsideSummary;
 import io.barnabas.net.health.NodeReports;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
@@ -40,9 +42,11 @@ public final class DescribeLogDirsHandler
         implements ApiHandler<DescribeLogDirsRequestData, DescribeLogDirsResponseData> {
 
     private final Broker broker;
+    private final SetAsideRequests setAside;
 
     public DescribeLogDirsHandler(Broker broker) {
         this.broker = broker;
+        this.setAside = new SetAsideRequests(broker);
     }
 
     @Override
@@ -50,6 +54,10 @@ public final class DescribeLogDirsHandler
             RequestContext context, DescribeLogDirsRequestData request) {
         if (Loads.isAskedFor(request)) {
             return CompletableFuture.completedFuture(Loads.answer(broker));
+        }
+        Optional<String> query = SetAsideMessages.queryIn(request);
+        if (query.isPresent()) {
+            return setAside.handle(context.access(), query.get());
         }
         Optional<UUID> link = NodeLinkReports.linkIn(request);
         if (link.isPresent()) {
@@ -97,6 +105,7 @@ public final class DescribeLogDirsHandler
         response.results().addAll(results.values());
         broker.storage().ifPresent(storage -> storage.addTo(response, context.apiVersion()));
         NodeReports.complete(response, unplaced, context.apiVersion());
+        SetAsideSummary.of(SetAsideRequests.reported(broker)).addTo(response, context.apiVersion());
         return isSurvey ? FailedReplicaSurvey.addTo(response, broker) : CompletableFuture.completedFuture(response);
     }
 

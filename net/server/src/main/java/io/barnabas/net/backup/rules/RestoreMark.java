@@ -16,6 +16,13 @@ public record RestoreMark(String storageId, String topic, OptionalLong untilMs) 
 
     private static final Pattern MARK = Pattern.compile("restore:([^/]*)/([^@]+)(?:@(-?\\d{1,18}))?");
 
+    private static final String SET_ASIDE = "set-aside";
+
+    /** Returns the mark of a restore from set-aside logs, which the text identifies. */
+    public static RestoreMark ofSetAside(String logs) {
+        return new RestoreMark(SET_ASIDE, logs, OptionalLong.empty());
+    }
+
     /** Reads a value of {@code follows}; empty when no restore has set it. */
     public static Optional<RestoreMark> parse(@Nullable String follows) {
         Matcher parts = MARK.matcher(follows == null ? "" : follows);
@@ -29,10 +36,20 @@ public record RestoreMark(String storageId, String topic, OptionalLong untilMs) 
                 : Optional.empty();
     }
 
-    /** The options of the restore that set this mark. */
+    /** The options of the restore that set this mark, or its command if that is not {@code barnabas restore}. */
     public String options() {
+        if (storageId.equals(SET_ASIDE)) {
+            return "'barnabas set-aside restore'";
+        }
         return "--cluster " + storageId
                 + (untilMs.isPresent() ? " --until " + Instant.ofEpochMilli(untilMs.getAsLong()) : "");
+    }
+
+    /** Returns the sentence that says how to finish the restore. */
+    public String advice() {
+        return storageId.equals(SET_ASIDE)
+                ? "If " + options() + " is no longer running, run it again"
+                : "If 'barnabas restore' is no longer running, run it again (" + options() + ")";
     }
 
     @Override

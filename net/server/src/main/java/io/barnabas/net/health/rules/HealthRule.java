@@ -43,6 +43,7 @@ public final class HealthRule {
         PartitionFindings.underReplicated(partitions).ifPresent(findings::add);
         findings.addAll(restores(layout));
         seen.storage().findings().stream().map(HealthRule::ofStorage).forEach(findings::add);
+        findings.addAll(SetAsideFindings.of(seen.reports()));
         findings.addAll(RedundancyFindings.of(layout));
         findings.addAll(ScheduleFindings.of(seen.reports()));
         int total = layout.nodes().size();
@@ -108,25 +109,24 @@ public final class HealthRule {
     }
 
     private static List<Finding> restores(ClusterLayout layout) {
-        Map<String, List<ClusterLayout.Topic>> byOptions = new TreeMap<>();
+        Map<String, List<ClusterLayout.Topic>> byAdvice = new TreeMap<>();
         layout.topics()
                 .forEach(topic -> RestoreMark.parse(topic.follows())
-                        .ifPresent(mark -> byOptions
-                                .computeIfAbsent(mark.options(), options -> new ArrayList<>())
+                        .ifPresent(mark -> byAdvice.computeIfAbsent(mark.advice(), _ -> new ArrayList<>())
                                 .add(topic)));
-        return byOptions.entrySet().stream()
+        return byAdvice.entrySet().stream()
                 .map(restore -> restore(restore.getKey(), restore.getValue()))
                 .toList();
     }
 
-    private static Finding restore(String options, List<ClusterLayout.Topic> topics) {
+    private static Finding restore(String advice, List<ClusterLayout.Topic> topics) {
         return new Finding(
                 Severity.ERROR,
                 Kind.RESTORE_UNFINISHED,
                 "The restore of " + topics.size() + (topics.size() == 1 ? " topic" : " topics")
                         + " is not finished (for example, " + topics.getFirst().name()
                         + "): records are missing, and clients cannot write.",
-                "If 'barnabas restore' is no longer running, run it again (" + options + ")",
+                advice,
                 List.of(),
                 topics.stream()
                         .flatMap(topic ->

@@ -1,6 +1,7 @@
 package io.barnabas.net.health.rules;
 
 import io.barnabas.net.client.ScheduleCondition;
+import io.barnabas.net.client.SetAsideSummary;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +10,16 @@ import org.apache.kafka.common.TopicPartition;
 
 /** The answer of one node: the state of its log directories, of its replicas, and of the schedule topics that it leads. */
 public record NodeReport(
-        List<Disk> disks, Map<TopicPartition, Replica> replicas, Map<String, ScheduleCondition> schedules) {
+        List<Disk> disks,
+        Map<TopicPartition, Replica> replicas,
+        Map<String, ScheduleCondition> schedules,
+        SetAsideSummary setAside) {
+
+    /** Creates the answer of a node that has set nothing aside. */
+    public NodeReport(
+            List<Disk> disks, Map<TopicPartition, Replica> replicas, Map<String, ScheduleCondition> schedules) {
+        this(disks, replicas, schedules, SetAsideSummary.NONE);
+    }
 
     /** Creates the answer of a node that leads no schedule topic. */
     public NodeReport(List<Disk> disks, Map<TopicPartition, Replica> replicas) {

@@ -1,0 +1,32 @@
+package io.barnabas.net.health.rules;
+
+import io.barnabas.net.client.SetAsideSummary;
+import io.barnabas.net.text.Words;
+import java.util.List;
+import java.util.Map;
+
+/** Reports the logs that nodes have set aside instead of erasing them, with one finding for each node. */
+final class SetAsideFindings {
+
+    private SetAsideFindings() {}
+
+    static List<Finding> of(Map<Integer, NodeReport> reports) {
+        return reports.entrySet().stream()
+                .filter(report -> report.getValue().setAside().count() > 0)
+                .map(report -> of(report.getKey(), report.getValue().setAside()))
+                .toList();
+    }
+
+    private static Finding of(int node, SetAsideSummary logs) {
+        return new Finding(
+                Severity.WARNING,
+                Finding.Kind.SET_ASIDE,
+                "Node " + node + " has set aside " + Words.count(logs.count(), "log") + " with "
+                        + Words.size(logs.bytes()) + " (" + logs.partitions()
+                        + "), which may hold records that no replica has.",
+                "Run 'barnabas set-aside list', then restore or delete the files; see"
+                        + " docs/operate/recover/set-aside-files.md",
+                List.of(node),
+                List.of());
+    }
+}
