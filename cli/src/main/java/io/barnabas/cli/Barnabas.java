@@ -6,6 +6,7 @@ import io.barnabas.cli.access.QuotaCommand;
 import io.barnabas.cli.access.UserCommand;
 import io.barnabas.cli.apply.ApplyCommand;
 import io.barnabas.cli.apply.ExportCommand;
+import io.barnabas.cli.aside.SetAsideCommand;
 import io.barnabas.cli.balance.BalanceCommand;
 import io.barnabas.cli.bench.BenchCommand;
 import io.barnabas.cli.config.ConfigCommand;
@@ -116,6 +117,7 @@ public final class Barnabas implements Callable<Integer> {
             FollowCommand.class,
             LinkCommands.class,
             RestoreCommand.class,
+            SetAsideCommand.class,
             BenchCommand.class,
             ChaosCommand.class,
             ManualCommand.class,

@@ -28,16 +28,19 @@ public record TopicRestore(
         Map<String, String> settings,
         List<? extends RecordSource> partitions) {
 
+    /** Fails if the topic can be neither created nor resumed. Changes nothing. */
+    public void check(ClusterClient cluster, Admin admin, Progress progress) {
+        Notes notes = new Notes(progress);
+        Target target = new Target(cluster, admin, new Retries(notes), MetadataLag.USUAL);
+        new RestoredTopics(List.of(topic()), request(), target, notes).check();
+    }
+
     /** Creates or resumes the topic, fills it and opens it to clients. Returns how it differs from its source. */
     public Comparison run(ClusterClient cluster, Admin admin, Progress progress) {
         Notes notes = new Notes(progress);
         Target target = new Target(cluster, admin, new Retries(notes), MetadataLag.USUAL);
-        Request request = new Request(
-                List.of(name), Optional.empty(), OptionalLong.empty(), Optional.empty(), replicationFactor, settings);
-        StoredTopic withoutBackup = new StoredTopic(
-                new BackupEntry.Topic("", name, partitions.size(), 0, settings, "", Map.of()), Optional.empty());
-        List<Plan.Topic> topic =
-                List.of(new Plan.Topic(name, withoutBackup, mark, partitions.size(), settings, Map.of(), partitions));
+        Request request = request();
+        List<Plan.Topic> topic = List.of(topic());
         RestoredTopics copy = new RestoredTopics(topic, request, target, notes);
         boolean canTier = copy.create(copy.check());
         SourceRecords source = new SourceRecords();
@@ -56,5 +59,16 @@ public record TopicRestore(
             notes.progress("the restore did not finish; run the same command to resume it");
             throw e;
         }
+    }
+
+    private Request request() {
+        return new Request(
+                List.of(name), Optional.empty(), OptionalLong.empty(), Optional.empty(), replicationFactor, settings);
+    }
+
+    private Plan.Topic topic() {
+        StoredTopic withoutBackup = new StoredTopic(
+                new BackupEntry.Topic("", name, partitions.size(), 0, settings, "", Map.of()), Optional.empty());
+        return new Plan.Topic(name, withoutBackup, mark, partitions.size(), settings, Map.of(), partitions);
     }
 }

@@ -173,7 +173,7 @@ final class Verification {
         long offsets = partitions.values().stream()
                 .mapToLong(partition -> partition.offsets() * (records.isRead(partition.id()) ? 1 : 2))
                 .sum();
-        ReadProgress read = new ReadProgress(notes.progress(), "Comparing the restored data with the backup", offsets);
+        ReadProgress read = new ReadProgress(notes.progress(), "Comparing the restored data with its source", offsets);
         MovingStarts.read(List.copyOf(partitions.keySet()), ids -> starts(ids, result), starts -> {
             Map<Plan.Partition, RecordTally.Range> ranges = new HashMap<>();
             starts.forEach((id, start) -> {

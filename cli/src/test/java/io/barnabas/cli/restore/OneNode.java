@@ -166,6 +166,20 @@ final class OneNode implements AutoCloseable {
                 .toArray(String[]::new);
     }
 
+    /** Runs a command as a user whose password is the user's name. */
+    Run runAs(String user, String... command) throws IOException {
+        Path login = Files.write(
+                directory.resolve(user + ".properties"),
+                List.of(
+                        "bootstrap.servers=" + address(1),
+                        "security.protocol=SASL_PLAINTEXT",
+                        "sasl.mechanism=SCRAM-SHA-512",
+                        "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required"
+                                + " username=\"%s\" password=\"%s\";".formatted(user, user)));
+        return Run.of(Stream.concat(Stream.of(command), Stream.of("--client-config", login.toString()))
+                .toArray(String[]::new));
+    }
+
     Run status() {
         return run("status");
     }
