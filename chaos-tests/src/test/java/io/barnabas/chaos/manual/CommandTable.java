@@ -85,6 +85,7 @@ final class CommandTable {
             SHOWS    | partition elect        | orders                                   | orders:0
             STREAMS  | log dump               | DATA                                     | offset
             SHOWS    | log verify             | DATA                                     | {
+            SHOWS    | set-aside list         |                                          | []
             SHOWS    | chaos list             |                                          | "name"
             SHOWS    | chaos attack           | --list                                   | "description"
 
@@ -122,6 +123,7 @@ final class CommandTable {
             DESTROYS | partition move-dir     | orders --node 1 --to DATA                | dry run
             DESTROYS | partition repair       | orders --node 1                          | orders
             DESTROYS | partition recover      | --all                                    | partition
+            DESTROYS | set-aside delete       | orders                                   | !no set-aside log matches orders
             DESTROYS | node decommission      | 1                                        | !no node would be left
             DESTROYS | quorum remove-voter    | 1                                        | !vote
             DESTROYS | link update            | missing --all                            | !no link 'missing'
@@ -132,7 +134,7 @@ final class CommandTable {
             DESTROYS | quorum recover         | --config CONFIG                          | !needs no recovery
 
             REPORTS  | quorum bootstrap, quorum join-token, follow, restore, chaos run, chaos replay
-            REPORTS  | link create
+            REPORTS  | link create, set-aside restore
             REPORTS  | chaos standby
             REPORTS  | bench find
             REPORTS  | bench produce, bench consume, bench end-to-end, bench failover, bench move, bench partitions
