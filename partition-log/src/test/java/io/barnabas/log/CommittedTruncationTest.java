@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.inspect.Finding;
 import io.barnabas.log.inspect.LogVerifier;
 import io.barnabas.log.inspect.ReplicaPaths;
@@ -11,7 +12,11 @@ import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.log.segment.PowerLossFiles;
+import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.seeds.Seeds;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +27,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.utils.Utils;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +41,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Truncates committed records of real replicas, as the reversal of a link does. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -152,6 +164,78 @@ class CommittedTruncationTest {
         }
     }
 
+    /** Offset 4 begins a segment, and offset 6 is within one. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 4, 6})
+    void theRemovedRecordsAreSetAsideAndLaterWritesDoNotChangeThem(int offset) throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
+            UUID partition = hosts.create("t", SMALL);
+            write(hosts.leader(partition), "old", 12);
+            hosts.seal(partition);
+            hosts.truncate(partition, offset);
+            copy(hosts, partition, "new", offset, 12);
+            hosts.stop(1);
+            hosts.start(1);
+
+            assertThat(hosts.host(1).setAside().list()).singleElement().satisfies(kept -> {
+                assertThat(kept.reason()).isEqualTo(SetAsideLog.Reason.REVERSED);
+                assertThat(kept.topic()).isEqualTo("t");
+                assertThat(kept.generation()).isEqualTo(3);
+                assertThat(records(kept.path())).isEqualTo(old(offset, 12));
+            });
+        }
+    }
+
+    @Test
+    void anInterruptedTruncationSetsItsRecordsAsideOnce() throws Exception {
+        AtomicBoolean fails = new AtomicBoolean();
+        InvocationHandler disk = (_, method, arguments) -> {
+            if (fails.get()
+                    && method.getName().equals("delete")
+                    && arguments[0].toString().endsWith("04.log")) {
+                throw new IOException("No space left on device");
+            }
+            return method.invoke(SegmentFiles.direct(), arguments);
+        };
+        SegmentFiles files = (SegmentFiles)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {SegmentFiles.class}, disk);
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC, _ -> files)) {
+            UUID partition = hosts.create("t", SMALL);
+            write(hosts.leader(partition), "old", 12);
+            hosts.seal(partition);
+            fails.set(true);
+            hosts.truncate(partition, 0);
+            assertThat(replica(hosts, 1, partition).status().failure()).isPresent();
+            hosts.stop(1);
+            fails.set(false);
+            hosts.start(1);
+            copy(hosts, partition, "new", 0, 1);
+
+            assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=new");
+            assertThat(hosts.host(1).setAside().list())
+                    .singleElement()
+                    .satisfies(kept -> assertThat(records(kept.path())).isEqualTo(old(0, 12)));
+        }
+    }
+
+    private static List<String> old(int from, int to) {
+        return IntStream.range(from, to).mapToObj(offset -> offset + "=old").toList();
+    }
+
+    private static List<String> records(Path replica) throws IOException {
+        List<String> records = new ArrayList<>();
+        try (Stream<Path> files = Files.list(replica.resolve("log"))) {
+            for (Path file : files.filter(one -> one.toString().endsWith(".log"))
+                    .sorted()
+                    .toList()) {
+                MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(file)))
+                        .records()
+                        .forEach(record -> records.add(record.offset() + "=" + Utils.utf8(record.value())));
+            }
+        }
+        return records;
+    }
+
     /** {@code JournalPowerLossTest} tries every step on the files alone. */
     @Test
     @Tag("search")
@@ -169,6 +253,8 @@ class CommittedTruncationTest {
                 hosts.stop(1);
                 hosts.start(1);
                 hosts.leader(partition);
+                // Records are set aside on the real file system, which has no segments in this test.
+                Files.createDirectories(hosts.directory(1).resolve("partitions/" + partition + "/log"));
                 disk.get().cutPowerAtStep(random.nextInt(30));
                 hosts.truncate(partition, 2);
                 disk.get().cutPower();

@@ -68,6 +68,11 @@ public final class SetAsideStore {
         rename(files, name(partitionId, Math.max(0, generation), timeMs, reason));
     }
 
+    /** Returns a path beside a replica's directory at which to prepare files for {@link #add}. A restart deletes it. */
+    public static Path draftOf(Path replica) {
+        return PlaceScan.beside(replica, ".draft" + PlaceScan.DELETED);
+    }
+
     /** Stores another reason for a log, unless the log was deleted. */
     public synchronized void setReason(String id, Reason reason) throws IOException {
         SetAsideLog log = logs.get(id);

@@ -118,7 +118,7 @@ final class ReplicaOpener {
 
     /**
      * Carries out the truncations that a replica has missed or not finished, and returns its state after them. The log is opened
-     * for this alone, so that no reader, cleaner or cache sees it shrink.
+     * for this alone, so that no reader, cleaner or cache sees it shrink. The records are set aside first.
      */
     private StoredState truncate(StoredReplicaCodec.Stored stored, LocalReplica replica) throws IOException {
         UUID id = replica.partitionId();
@@ -139,11 +139,19 @@ final class ReplicaOpener {
                     log.endOffset(),
                     state.truncateTo().getAsLong());
             log.omitShutdownFiles();
+            long offset = state.truncateTo().getAsLong();
+            // A restart finishes a truncation before the metadata is known. If the members had changed since the
+            // truncation, the generation matches none, and only an operator deletes the records.
+            long generation = spec == null || spec.truncations().isEmpty()
+                    ? state.members().generation()
+                    : spec.truncations().getLast().generation();
             for (Effect effect : ReplicaTruncation.finish(state, log.startOffset(), log.endOffset())) {
                 if (effect instanceof Effect.Store(StoredState finished)) {
                     store(id, stored.incarnation(), finished);
                     state = finished;
                 } else {
+                    new TruncatedRecords(directories.home(id).root(), log, offset, effect instanceof Effect.Reset)
+                            .setAside(directories.setAside(), replica, generation);
                     log.shorten(effect);
                 }
             }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AbortedTransactions implements Closeable {
 
-    private static final String NAME = "aborted-transactions";
+    public static final String NAME = "aborted-transactions";
     private static final int ENTRY = 4 * Long.BYTES;
     private static final int MARKER_AT = 2 * Long.BYTES;
 

@@ -56,7 +56,7 @@ public final class ReplicaTruncation {
 
     /**
      * Returns the effects that finish a stored truncation; none when there is none. A log that has been trimmed beyond the offset
-     * begins anew there.
+     * begins anew there. So does one that is emptied: that changes no segment in place, so all can be set aside as hard links.
      */
     public static List<Effect> finish(StoredState stored, long startOffset, long endOffset) {
         if (stored.truncateTo().isEmpty()) {
@@ -64,7 +64,7 @@ public final class ReplicaTruncation {
         }
         long offset = stored.truncateTo().getAsLong();
         List<Effect> effects = new ArrayList<>();
-        if (offset < startOffset) {
+        if (offset < startOffset || (offset == 0 && endOffset > 0)) {
             effects.add(new Effect.Reset(offset));
         } else if (offset < endOffset) {
             effects.add(new Effect.Cut(offset));
