@@ -36,7 +36,7 @@ class ArchitectureTest {
                         | node.recovery   | node.data node.settings health kafka config client security.access raft (root) topic
                         | node.data       | node.settings config raft (root)
                         | node.settings   | kafka config security.access security.login text raft frame tls (root)
-                        | node.rules      |
+                        | node.rules      | link.status
             handlers    | api             | health schema share kafka storage config client telemetry security.access
                         |                 | security.login security.quota text frame (root) balance offsets link.status mirror
                         |                 | delay delay.intake clock

@@ -39,6 +39,7 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
+import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TieredLogState;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -242,8 +243,10 @@ class GoldenMetadataTest {
                         new MetadataCommand.EndBalanceRun(2),
                         CREATE_LINK,
                         new LinkCommand.CreateReversingLink(CREATE_LINK, LINK.mirrors()),
-                        new LinkCommand.TruncatePartitions(LINK.ref(), List.of(new PartitionTruncation(ID, 1, 7, 600))),
-                        new LinkCommand.ReplaceMirrorTopic(LINK.ref(), ID, new UUID(1, 2), List.of(7L, 8L)),
+                        new LinkCommand.TruncatePartitions(
+                                LINK.ref(), List.of(new PartitionTruncation(ID, 1, 7, 600)), Map.of()),
+                        new LinkCommand.ReplaceMirrorTopic(LINK.ref(), ID, new UUID(1, 2), List.of(7L, 8L), List.of()),
+                        new LinkCommand.ConfirmMirroredBack(LINK.ref(), List.of(ID)),
                         new LinkCommand.UpdateLink(LINK.ref(), LINK.definition()),
                         new LinkCommand.SetLinkPaused(LINK.ref(), true, 9),
                         new LinkCommand.DeleteLink(LINK.ref()),
@@ -287,6 +290,16 @@ class GoldenMetadataTest {
                 "AppendGroupRecords.Streams",
                 new MetadataCommand.AppendGroupRecords(
                         List.of(new MetadataCommand.ShardRecords(5, 7, STREAMS_RECORDS, List.of()))));
+        commands.put(
+                "TruncatePartitions.EndOffsets",
+                new LinkCommand.TruncatePartitions(LINK.ref(), List.of(), Map.of(ID, List.of(0L, 9L))));
+        commands.put(
+                "ReplaceMirrorTopic.EndOffsets",
+                new LinkCommand.ReplaceMirrorTopic(LINK.ref(), ID, ID, List.of(), List.of(0L, 9L)));
+        MirrorTopic emptied = new MirrorTopic("t", 5, List.of())
+                .withRemoved(Optional.of(new RemovedRecords(List.of(ID), List.of(0L, 9L))));
+        commands.put(
+                "CreateReversingLink.Removed", new LinkCommand.CreateReversingLink(CREATE_LINK, Map.of(ID, emptied)));
         commands.put("InitCluster.AtLevel", new MetadataCommand.InitClusterAtLevel("cluster", 2));
         commands.put(
                 "RecoverPartition.CanHaveFailed", new MetadataCommand.RecoverPartition(ID, 1, 2, Map.of(3, 7L), true));

@@ -61,6 +61,8 @@ final class LinkReverseCommand implements Runnable {
 
     private static final long POLL_MS = 150;
     private static final Duration FIRST_REPORT = Duration.ofSeconds(3);
+    private static final String KEPT = "The old cluster keeps the records that it removes until they are mirrored back:"
+            + " 'barnabas set-aside list' shows them there, and tiered records stay in its remote storage.";
 
     /**
      * The JSON document.
@@ -226,6 +228,7 @@ final class LinkReverseCommand implements Runnable {
                 (plan.hadBegun() ? "The reversal was started earlier on " : "Closed the topics of ") + oldName);
         if (rehearsed == null) {
             plan.notes().forEach(messages::println);
+            messages.println(KEPT);
         }
         messages.flush();
         Progress end = await(old);
@@ -271,6 +274,9 @@ final class LinkReverseCommand implements Runnable {
             lines.add("No records to save or truncate: " + Words.some(unchanged) + ".");
         }
         lines.addAll(plan.notes());
+        if (unchanged.size() < plan.topics().size()) {
+            lines.add(KEPT);
+        }
         return lines;
     }
 

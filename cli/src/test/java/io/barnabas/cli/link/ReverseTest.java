@@ -101,6 +101,11 @@ class ReverseTest {
         assertThat(LYON.succeed("link reverse dr")).contains("lost.orders on the old cluster has 6 records");
         awaitEqual(ORDERS, PRICES, BOTH);
         assertThat(PARIS.read(LOST_ORDERS)).hasSize(6).endsWith("5=400");
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            for (TestCluster cluster : List.of(PARIS, LYON)) {
+                assertThat(cluster.setAside()).isEmpty();
+            }
+        });
     }
 
     private static void deletedRecordsAreNamedInThePlan() throws Exception {
@@ -200,6 +205,7 @@ class ReverseTest {
                     .contains(
                             "lost.orders on the old cluster has 5 records", "has verified 5 partitions", "unmirrored");
             assertThat(PARIS.read(PRICES)).containsExactly("0=0", "1=1");
+            assertThat(PARIS.run("status").out()).doesNotContain("set aside");
             assertThatThrownBy(transactional::commitTransaction).isInstanceOf(KafkaException.class);
         }
 

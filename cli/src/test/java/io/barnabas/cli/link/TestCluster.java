@@ -12,7 +12,9 @@ import io.barnabas.net.node.Node;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.tls.Authority;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -141,6 +143,18 @@ public final class TestCluster implements BeforeAllCallback {
     /** The file with the authority of the secure listener's certificate. */
     public Path authority() {
         return directory.resolve("ca.pem");
+    }
+
+    /** Returns the directories of the logs that are set aside, whether they are reported or not. */
+    List<Path> setAside() throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> file.toString().endsWith(".aside")).toList();
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof NoSuchFileException) {
+                return setAside();
+            }
+            throw e;
+        }
     }
 
     LocalCluster files() {

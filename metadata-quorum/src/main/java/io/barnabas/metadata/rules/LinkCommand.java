@@ -171,22 +171,36 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
     /**
      * Removes committed records from the end of partitions of a reversing link; see {@link TruncationRules}. A partition whose
      * generation has changed is left out, and the proposer asks its leader again.
+     *
+     * @param endOffsets by topic id, as in {@link ReplaceMirrorTopic}
      */
     @Tag(90)
-    record TruncatePartitions(@Tag(1) Link.Ref link, @Tag(2) List<PartitionTruncation> partitions) implements OfLink {}
+    record TruncatePartitions(
+            @Tag(1) Link.Ref link,
+            @Tag(2) List<PartitionTruncation> partitions,
+            @Tag(3) Map<UUID, List<Long>> endOffsets)
+            implements OfLink {}
 
     /**
      * Replaces a topic of a reversing link by an empty one with the same name, settings and nodes.
      *
-     * @param newTopicId random, drawn by the proposer
+     * @param newTopicId drawn by the proposer
      * @param generations for each partition, the generation of members in which its leader has named the end of its log
+     * @param endOffsets those ends; empty below feature level 9, and then only an operator deletes the removed records
      */
     @Tag(91)
     record ReplaceMirrorTopic(
             @Tag(1) Link.Ref link,
             @Tag(2) UUID topicId,
             @Tag(3) UUID newTopicId,
-            @Tag(4) List<Long> generations) implements OfLink {}
+            @Tag(4) List<Long> generations,
+            @Tag(5) List<Long> endOffsets)
+            implements OfLink {}
+
+    /** Allows the erasure of the records that a reversal has removed from topics, since the link has mirrored them back. */
+    @Tag(101)
+    record ConfirmMirroredBack(
+            @Tag(1) Link.Ref link, @Tag(2) List<UUID> topicIds) implements OfLink {}
 
     /** Makes a reversing link active, after all its partitions were truncated. */
     @Tag(92)

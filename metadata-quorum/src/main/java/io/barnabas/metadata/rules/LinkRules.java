@@ -58,6 +58,7 @@ public final class LinkRules {
             case LinkCommand.CheckpointLink stored -> checkpoint(image, link, stored.checkpoint());
             case LinkCommand.TruncatePartitions truncate -> TruncationRules.truncate(image, link, truncate, index);
             case LinkCommand.ReplaceMirrorTopic replace -> TruncationRules.replace(image, link, replace, index);
+            case LinkCommand.ConfirmMirroredBack confirm -> TruncationRules.confirm(image, link, confirm.topicIds());
             case LinkCommand.FinishReverse finish ->
                 link.state() == Link.State.REVERSING
                         ? done(image.withLink(link.withState(Link.State.ACTIVE, finish.nowMs(), index)))

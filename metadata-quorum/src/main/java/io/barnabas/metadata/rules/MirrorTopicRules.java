@@ -115,11 +115,7 @@ public final class MirrorTopicRules {
         if (update.partitions() <= topic.partitions().size()) {
             return done(altered);
         }
-        MirrorTopic grown = new MirrorTopic(
-                mirror.get().sourceTopicId(),
-                index,
-                mirror.get().forkOffsets(),
-                mirror.get().gaps());
+        MirrorTopic grown = mirror.get().withIndex(index);
         return MetadataRules.createPartitions(
                 altered.withLink(link.withMirror(topic.id(), grown)),
                 new MetadataCommand.CreatePartitions(topic.name(), update.partitions(), update.assignments()),

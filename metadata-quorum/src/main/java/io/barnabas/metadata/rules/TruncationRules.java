@@ -1,10 +1,12 @@
 package io.barnabas.metadata.rules;
 
+import io.barnabas.metadata.rules.image.DeletedTopics;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
+import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,7 @@ public final class TruncationRules {
 
     static Outcome truncate(MetadataImage image, Link link, LinkCommand.TruncatePartitions command, long index) {
         MetadataImage next = image;
+        Link changed = link;
         for (PartitionTruncation wanted : command.partitions()) {
             Optional<Outcome> refusal = refusal(link, wanted.topicId());
             if (refusal.isPresent()) {
@@ -58,9 +61,14 @@ public final class TruncationRules {
             }
             if (partition.get().members().generation() == wanted.generation()) {
                 next = next.withPartition(topic.id(), partition.get().truncatedTo(wanted.offset(), index));
+                MirrorTopic mirror = withRemoved(
+                        link.mirror(topic.id()).orElseThrow(),
+                        RemovedRecords.truncationId(topic.id(), index),
+                        command.endOffsets().getOrDefault(topic.id(), List.of()));
+                changed = changed.withMirror(topic.id(), mirror);
             }
         }
-        return LinkRules.done(next);
+        return LinkRules.done(next.withLink(changed));
     }
 
     static Outcome replace(MetadataImage image, Link link, LinkCommand.ReplaceMirrorTopic command, long index) {
@@ -87,10 +95,37 @@ public final class TruncationRules {
         TopicInfo empty = new TopicInfo(
                 newId, topic.name(), MetadataRules.partitions(image, 0, replicas, index), topic.configs());
         MirrorTopic old = link.mirror(topic.id()).orElseThrow();
-        MirrorTopic mirror = new MirrorTopic(old.sourceTopicId(), index, old.forkOffsets());
+        MirrorTopic mirror = withRemoved(old.withIndex(index).withGaps(List.of()), topic.id(), command.endOffsets());
         return LinkRules.done(image.withoutTopic(topic)
                 .withTopic(empty)
                 .withLink(link.withoutMirror(topic.id()).withMirror(newId, mirror)));
+    }
+
+    private static MirrorTopic withRemoved(MirrorTopic mirror, UUID id, List<Long> endOffsets) {
+        if (endOffsets.isEmpty()) {
+            return mirror;
+        }
+        RemovedRecords earlier = mirror.removed().orElseGet(() -> new RemovedRecords(List.of(), endOffsets));
+        return mirror.withRemoved(Optional.of(earlier.with(id)));
+    }
+
+    /** After a failover, end offsets prove nothing, because clients write to the topics. */
+    static Outcome confirm(MetadataImage image, Link link, List<UUID> topicIds) {
+        if (!LinkRules.isActiveOrPaused(link)) {
+            return LinkRules.wrongState(link, "marked as mirrored back");
+        }
+        DeletedTopics erasable = image.deletedTopics();
+        Link changed = link;
+        for (UUID topicId : topicIds) {
+            MirrorTopic mirror = changed.mirrors().get(topicId);
+            if (mirror != null && mirror.removed().isPresent()) {
+                for (UUID id : mirror.removed().get().ids()) {
+                    erasable = erasable.with(id);
+                }
+                changed = changed.withMirror(topicId, mirror.withRemoved(Optional.empty()));
+            }
+        }
+        return LinkRules.done(image.withDeletedTopics(erasable).withLink(changed));
     }
 
     /** Only the topics of a reversing link are sealed. */

@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
+import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.Truncation;
 import io.barnabas.seeds.Seeds;
@@ -129,10 +130,12 @@ class LinkRulesTest {
         long sealed = generation(0);
         UUID id = UUID.randomUUID();
         assertThat(refusal(truncation("back", sealed, 50))).contains("uploaded to remote storage");
-        assertThat(refusal(new LinkCommand.ReplaceMirrorTopic(ref("back"), old.id(), id, List.of(sealed, sealed - 1))))
+        assertThat(refusal(new LinkCommand.ReplaceMirrorTopic(
+                        ref("back"), old.id(), id, List.of(sealed, sealed - 1), List.of())))
                 .contains("were changed concurrently");
 
-        LinkCommand replace = new LinkCommand.ReplaceMirrorTopic(ref("back"), old.id(), id, List.of(sealed, sealed));
+        LinkCommand replace =
+                new LinkCommand.ReplaceMirrorTopic(ref("back"), old.id(), id, List.of(sealed, sealed), List.of());
         accept(replace);
         assertThat(orders().id()).isEqualTo(id);
         assertThat(orders().configs()).isEqualTo(old.configs());
@@ -140,6 +143,36 @@ class LinkRulesTest {
         assertThat(link("back").mirrors())
                 .isEqualTo(Map.of(id, new MirrorTopic("t9", image.index(), List.of(100L, 200L))));
         assertThat(refusal(replace)).contains("has no topic with the id");
+    }
+
+    @Test
+    void removedRecordsAreGivenUpOnlyWhileTheLinkThatRemovedThemMirrors() {
+        reverse();
+        accept(truncation("back", generation(0), 0));
+        UUID first = RemovedRecords.truncationId(orders().id(), generation(0));
+        assertThat(refusal(confirmation())).contains("is reversing");
+        accept(new LinkCommand.FinishReverse(ref("back"), 1));
+        accept(new LinkCommand.FailOverLink(ref("back"), Map.of(), 2));
+        assertThat(refusal(confirmation())).contains("is failed over");
+
+        accept(reversing("back"));
+        accept(truncation("back", generation(0), 0));
+        UUID second = RemovedRecords.truncationId(orders().id(), generation(0));
+        UUID replaced = orders().id();
+        accept(new LinkCommand.ReplaceMirrorTopic(
+                ref("back"), replaced, UUID.randomUUID(), List.of(generation(0), generation(1)), List.of(0L, 200L)));
+        accept(new LinkCommand.FinishReverse(ref("back"), 3));
+        assertThat(List.of(first, second, replaced)).noneMatch(image.deletedTopics()::contains);
+        accept(confirmation());
+        accept(new LinkCommand.DeleteLink(ref("back")));
+
+        assertThat(List.of(first, second, replaced))
+                .filteredOn(image.deletedTopics()::contains)
+                .containsExactly(second, replaced);
+    }
+
+    private LinkCommand confirmation() {
+        return new LinkCommand.ConfirmMirroredBack(ref("back"), List.of(orders().id()));
     }
 
     private void reverse() {
@@ -153,7 +186,9 @@ class LinkRulesTest {
 
     private LinkCommand truncation(String link, long generation, long offset) {
         return new LinkCommand.TruncatePartitions(
-                ref(link), List.of(new PartitionTruncation(orders().id(), 0, generation, offset)));
+                ref(link),
+                List.of(new PartitionTruncation(orders().id(), 0, generation, offset)),
+                Map.of(orders().id(), List.of(300L, 200L)));
     }
 
     @Test

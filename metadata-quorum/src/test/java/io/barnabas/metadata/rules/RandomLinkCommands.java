@@ -31,9 +31,10 @@ final class RandomLinkCommands {
             case 3 -> new LinkCommand.UpdateLink(link, definition());
             case 4 -> new LinkCommand.SetLinkPaused(link, random.nextInt(3) == 0, random.nextInt(100));
             case 5 ->
-                switch (random.nextInt(3)) {
+                switch (random.nextInt(4)) {
                     case 0 -> new LinkCommand.FinishReverse(link, random.nextInt(100));
                     case 1 -> new LinkCommand.ForgetForkOffsets(link);
+                    case 2 -> new LinkCommand.ConfirmMirroredBack(link, List.of(topic));
                     default -> new LinkCommand.DeleteLink(link);
                 };
             case 6 ->
@@ -61,8 +62,9 @@ final class RandomLinkCommands {
                 new LinkCommand.TruncatePartitions(
                         link,
                         List.of(new PartitionTruncation(
-                                topic, 0, generations(image, topic).getFirst(), random.nextInt(-1, 100))));
-            case 13 -> new LinkCommand.ReplaceMirrorTopic(link, topic, id(), generations(image, topic));
+                                topic, 0, generations(image, topic).getFirst(), random.nextInt(-1, 100))),
+                        Map.of(topic, offsets()));
+            case 13 -> new LinkCommand.ReplaceMirrorTopic(link, topic, id(), generations(image, topic), offsets());
             case 14 ->
                 new LinkCommand.MirrorItems(
                         link,

@@ -33,6 +33,7 @@ public record SetAsideLog(
         RECOVERED("the partition was recovered without this replica"),
         DELETED("the topic was deleted after the files had been set aside"),
         UNLISTED("the metadata knows neither this replica nor a deletion of its topic"),
+        REPLACED("the reversal of a link replaced the topic, and its records have not been mirrored back"),
         REVERSED("the reversal of a link removed these records, and they have not been mirrored back");
 
         private final String description;

@@ -6,7 +6,8 @@ import java.util.stream.Stream;
 
 /**
  * The topics that were deleted last. A topic that is merely missing from the metadata may have been lost with a part of
- * the metadata, so only this list allows erasing its records.
+ * the metadata, so only this list allows erasing its records. It also has the ids of {@link RemovedRecords} that were mirrored
+ * back.
  *
  * @param ids newest first
  */
@@ -25,7 +26,7 @@ public record DeletedTopics(List<UUID> ids) {
         return ids.stream().anyMatch(topicId -> PartitionIds.belongs(id, topicId));
     }
 
-    DeletedTopics with(UUID topicId) {
+    public DeletedTopics with(UUID topicId) {
         return new DeletedTopics(
                 Stream.concat(Stream.of(topicId), ids.stream()).limit(LIMIT).toList());
     }

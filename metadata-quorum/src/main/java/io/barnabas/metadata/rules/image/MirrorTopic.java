@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules.image;
 
 import io.barnabas.metadata.rules.codec.Tag;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -12,12 +13,14 @@ import java.util.OptionalLong;
  * @param forkOffsets by partition number, the offsets below which both clusters have the same records; {@link #UNKNOWN_FORK}
  *     for a partition that did not report its end. Only links that are failed over or reversed have them.
  * @param gaps the records that the source removed before they were mirrored
+ * @param removed the records that a reversal has removed, and that are not known to be mirrored back
  */
 public record MirrorTopic(
         @Tag(1) String sourceTopicId,
         @Tag(2) long index,
         @Tag(value = 3, form = Tag.Form.ZIGZAG) List<Long> forkOffsets,
-        @Tag(4) List<MirrorGap> gaps) {
+        @Tag(4) List<MirrorGap> gaps,
+        @Tag(5) Optional<RemovedRecords> removed) {
 
     public static final long UNKNOWN_FORK = -1;
 
@@ -28,7 +31,7 @@ public record MirrorTopic(
 
     /** Creates the state of a topic without gaps. */
     public MirrorTopic(String sourceTopicId, long index, List<Long> forkOffsets) {
-        this(sourceTopicId, index, forkOffsets, List.of());
+        this(sourceTopicId, index, forkOffsets, List.of(), Optional.empty());
     }
 
     /** The fork offset of a partition; empty if it is unknown, or the partition was not mirrored. */
@@ -39,10 +42,18 @@ public record MirrorTopic(
     }
 
     public MirrorTopic withForkOffsets(List<Long> next) {
-        return new MirrorTopic(sourceTopicId, index, next, gaps);
+        return new MirrorTopic(sourceTopicId, index, next, gaps, removed);
     }
 
     public MirrorTopic withGaps(List<MirrorGap> next) {
-        return new MirrorTopic(sourceTopicId, index, forkOffsets, next);
+        return new MirrorTopic(sourceTopicId, index, forkOffsets, next, removed);
+    }
+
+    public MirrorTopic withIndex(long next) {
+        return new MirrorTopic(sourceTopicId, next, forkOffsets, gaps, removed);
+    }
+
+    public MirrorTopic withRemoved(Optional<RemovedRecords> next) {
+        return new MirrorTopic(sourceTopicId, index, forkOffsets, gaps, next);
     }
 }

@@ -56,7 +56,9 @@ final class SetAsideCleaner {
         long nowMs = System.currentTimeMillis();
         boolean checksAll = passes++ % SLOW_PASSES == 0;
         List<SetAsideLog> undecided = store.list().stream()
-                .filter(log -> log.reason() == Reason.UNCONFIRMED && (checksAll || !log.isReported(nowMs)))
+                .filter(log -> log.reason() == Reason.UNCONFIRMED
+                        ? checksAll || !log.isReported(nowMs)
+                        : checksAll && decide(log, Map.of(), nowMs).isEmpty())
                 .toList();
         Map<UUID, Set<Integer>> holders = askLeaders(undecided);
         // A leader that a recovery has deposed still answers, so the metadata must be newer than the answers.

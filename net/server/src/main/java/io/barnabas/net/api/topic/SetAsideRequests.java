@@ -12,6 +12,7 @@ import io.barnabas.net.client.SetAsideMessages.Log;
 import io.barnabas.net.client.SetAsideMessages.Part;
 import io.barnabas.net.client.SetAsideMessages.Query;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.link.status.rules.MirroredBackRule;
 import io.barnabas.net.security.access.Access;
 import java.io.IOException;
 import java.util.HashSet;
@@ -53,7 +54,8 @@ final class SetAsideRequests {
     static List<SetAsideLog> reported(Broker broker) {
         long nowMs = System.currentTimeMillis();
         return broker.partitions().setAside().list().stream()
-                .filter(log -> log.isReported(nowMs))
+                .filter(log -> log.isReported(nowMs)
+                        && !MirroredBackRule.covers(broker.quorum().image(), log))
                 .toList();
     }
 

@@ -182,6 +182,7 @@ final class Drain {
             allNotes.add(
                     Words.count(closing.closed().size(), "topic") + " of the source will stay closed to producers.");
         }
+        allNotes.addAll(failover.settleReversal(link, status));
         session.awaitCommand();
         proposal = new Proposal(status, allNotes);
         failover.commit(link, ends);

@@ -14,11 +14,14 @@ import io.barnabas.net.link.failover.rules.FailoverReport.Outcome;
 import io.barnabas.net.link.failover.rules.FailoverRule;
 import io.barnabas.net.link.failover.rules.LedMirror;
 import io.barnabas.net.link.message.LinkException;
+import io.barnabas.net.link.status.LinkCheckpoints;
 import io.barnabas.net.link.status.LinkSurvey;
 import io.barnabas.net.link.status.rules.LinkLayout;
 import io.barnabas.net.link.status.rules.LinkStatus;
 import io.barnabas.net.link.status.rules.LinkStatusRule;
+import io.barnabas.net.link.status.rules.MirroredBackRule;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +65,9 @@ final class Failover {
         if (link.state() == Link.State.REVERSING) {
             throw LinkException.refused("link '" + name
                     + "' is being reversed, so its topics still have records that the source does not have; wait"
-                    + " for 'barnabas link reverse " + name + "' to finish, or delete the link");
+                    + " for 'barnabas link reverse " + name
+                    + "' to finish, or delete the link. Records that the reversal has already"
+                    + " removed are set aside; see 'barnabas set-aside list'");
         }
         return link;
     }
@@ -79,8 +84,9 @@ final class Failover {
         }
         LinkStatus before = status(link);
         if (needsProbe && (order.dryRun() || probe.answers(before))) {
-            return rehearse(link, before).report(Outcome.DRY_RUN, probe.answers(before), List.of());
+            return rehearse(link, before).report(Outcome.DRY_RUN, probe.answers(before), reversalNotes(name));
         }
+        List<String> notes = settleReversal(link, before);
         LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), true, System.currentTimeMillis()));
         Link paused = link(name);
         if (!paused.id().equals(link.id()) || paused.state() != Link.State.PAUSED) {
@@ -88,7 +94,17 @@ final class Failover {
         }
         commit(paused, ends(findLeaders(paused)));
         FailoverRule rule = awaitWritable(link(name), before);
-        return logged(rule.report(Outcome.FAILED_OVER, needsProbe ? Boolean.FALSE : probe.answersSoon(), List.of()));
+        return logged(rule.report(Outcome.FAILED_OVER, needsProbe ? Boolean.FALSE : probe.answersSoon(), notes));
+    }
+
+    /** Takes the last chance to confirm that a reversal's removed records are mirrored back, and says where the others are. */
+    List<String> settleReversal(Link link, LinkStatus status) {
+        LinkCheckpoints.confirmMirroredBack(broker, link, status).join();
+        return reversalNotes(link.name());
+    }
+
+    private List<String> reversalNotes(String name) {
+        return MirroredBackRule.notes(broker.quorum().image(), link(name));
     }
 
     /** Makes the checks of a failover, and changes nothing. */
@@ -101,12 +117,10 @@ final class Failover {
 
     /** Reports an earlier failover. */
     FailoverReport repeated(Link link) {
-        return awaitWritable(link, lastCheckpoint(link))
-                .report(
-                        Outcome.ALREADY_FAILED_OVER,
-                        null,
-                        List.of("These figures are from the link's last checkpoint. More exact figures are in"
-                                + " the log of the node that performed the failover."));
+        List<String> notes = new ArrayList<>(reversalNotes(link.name()));
+        notes.add("These figures are from the link's last checkpoint. More exact figures are in"
+                + " the log of the node that performed the failover.");
+        return awaitWritable(link, lastCheckpoint(link)).report(Outcome.ALREADY_FAILED_OVER, null, notes);
     }
 
     /** Returns the status of a link just before its failover, as far as its checkpoint shows it. */

@@ -8,9 +8,11 @@ import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.PartitionTruncation;
 import io.barnabas.metadata.rules.TruncationRules;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.config.LostTopic;
@@ -31,6 +33,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -203,11 +206,19 @@ final class NodeSteps implements ReverseSteps {
     @Override
     public void truncate(Map<TopicPartition, Found> points) throws IOException {
         List<PartitionTruncation> truncations = new ArrayList<>();
+        Map<UUID, List<Long>> endOffsets = new HashMap<>();
+        boolean storesEnds = image.has(FeatureLevels.Feature.DELETED_TOPICS);
         for (UUID id : link.mirrors().keySet()) {
             TopicInfo topic = image.topic(id).orElseThrow();
             List<Found> found = IntStream.range(0, topic.partitions().size())
                     .mapToObj(number -> requireNonNull(points.get(new TopicPartition(topic.name(), number))))
                     .toList();
+            if (found.stream().noneMatch(Found::removesRecords)) {
+                continue;
+            }
+            if (storesEnds) {
+                endOffsets.put(id, found.stream().map(Found::endOffset).toList());
+            }
             if (!TruncationRules.needsNewId(topic)) {
                 for (int number = 0; number < found.size(); number++) {
                     Found point = found.get(number);
@@ -222,15 +233,21 @@ final class NodeSteps implements ReverseSteps {
                         truncations.add(new PartitionTruncation(id, number, point.generation(), point.offset()));
                     }
                 }
-            } else if (found.stream().anyMatch(Found::removesRecords)) {
+            } else {
                 LOG.info("link {}: replacing {} with an empty topic", link.name(), topic.name());
                 List<Long> generations = found.stream().map(Found::generation).toList();
                 Waiting.propose(
-                        broker, new LinkCommand.ReplaceMirrorTopic(link.ref(), id, UUID.randomUUID(), generations));
+                        broker,
+                        new LinkCommand.ReplaceMirrorTopic(
+                                link.ref(),
+                                id,
+                                RemovedRecords.replacementId(id, UUID.randomUUID()),
+                                generations,
+                                endOffsets.getOrDefault(id, List.of())));
             }
         }
         if (!truncations.isEmpty()) {
-            Waiting.propose(broker, new LinkCommand.TruncatePartitions(link.ref(), truncations));
+            Waiting.propose(broker, new LinkCommand.TruncatePartitions(link.ref(), truncations, endOffsets));
         }
     }
 

@@ -26,9 +26,11 @@ import io.barnabas.net.link.message.ReverseMessages.Stage;
 import io.barnabas.net.link.report.LinkProblem;
 import io.barnabas.net.link.reverse.rules.Completion;
 import io.barnabas.net.link.reverse.rules.ReversePlan;
+import io.barnabas.net.link.status.LinkCheckpoints;
 import io.barnabas.net.link.status.LinkSurvey;
 import io.barnabas.net.link.status.rules.LinkStatus;
 import io.barnabas.net.link.status.rules.LinkWords;
+import io.barnabas.net.link.status.rules.MirroredBackRule;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -124,6 +126,7 @@ public record ReverseRequests(Broker broker) {
                 problems.add(text);
             }
         }
+        LinkCheckpoints.confirmMirroredBack(broker, link, status).join();
         Map<String, MirrorTopic> mirrors = new HashMap<>();
         topics.forEach(topic -> link.mirror(topic.id()).ifPresent(mirror -> mirrors.put(topic.name(), mirror)));
         List<Stage> stages = new ArrayList<>();
@@ -133,7 +136,9 @@ public record ReverseRequests(Broker broker) {
                 long fork = mirror == null
                         ? 0
                         : mirror.forkOffset(partition.partition()).orElse(0);
-                stages.add(Completion.stage(partition, fork));
+                Stage reached = Completion.stage(partition, fork);
+                boolean lacksTail = mirror != null && !MirroredBackRule.hasSharedTail(partition, mirror);
+                stages.add(reached == Stage.FOLLOWING && lacksTail ? Stage.COPYING : reached);
             }
         }
         Stage stage = stages.stream().min(Comparator.naturalOrder()).orElse(Stage.FOLLOWING);

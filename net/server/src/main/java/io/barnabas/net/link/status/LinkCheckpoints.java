@@ -6,7 +6,11 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.status.rules.CheckpointRule;
 import io.barnabas.net.link.status.rules.LinkLayout;
+import io.barnabas.net.link.status.rules.LinkStatus;
+import io.barnabas.net.link.status.rules.MirroredBackRule;
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -64,11 +68,28 @@ public final class LinkCheckpoints implements AutoCloseable {
     private CompletableFuture<?> store(LinkLayout layout) {
         long nowMs = System.currentTimeMillis();
         return survey.status(layout, nowMs)
+                .thenCompose(status ->
+                        confirmMirroredBack(broker, layout.link(), status).thenApply(_ -> status))
                 .thenCompose(status -> CheckpointRule.next(layout, status, nowMs)
                         .map(next -> broker.quorum()
                                 .propose(new LinkCommand.CheckpointLink(
                                         layout.link().ref(), next)))
                         .orElseGet(() -> CompletableFuture.completedFuture(null)));
+    }
+
+    /**
+     * Stores which topics have the records again that a reversal has removed. The future never fails: the records stay set aside
+     * then, and the next round tries again.
+     *
+     * @param link the link as it was before the status was taken
+     */
+    public static CompletableFuture<?> confirmMirroredBack(Broker broker, Link link, LinkStatus status) {
+        List<UUID> topics = MirroredBackRule.topics(broker.quorum().image(), link, status);
+        return topics.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : broker.quorum()
+                        .propose(new LinkCommand.ConfirmMirroredBack(link.ref(), topics))
+                        .exceptionally(_ -> null);
     }
 
     @Override

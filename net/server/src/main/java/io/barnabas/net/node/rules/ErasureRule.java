@@ -7,7 +7,9 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
+import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.net.link.status.rules.MirroredBackRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether a node may erase the files of a replica that it no longer runs. It may if the topic was deleted, or if
- * enough other replicas hold every committed record. All other files stay set aside until an operator deletes them.
+ * enough other replicas hold every committed record, or if a link has mirrored back what its reversal removed.
+ * All other files stay set aside until an operator deletes them.
  */
 public final class ErasureRule {
 
@@ -36,7 +39,8 @@ public final class ErasureRule {
         }
         return image.has(FeatureLevels.Feature.DELETED_TOPICS)
                 ? image.deletedTopics().contains(partitionId)
-                : seenAs.filter(topic -> !hasForked(image, topic)).isPresent();
+                : seenAs.filter(topic -> !mayBeReplaced(image, topic, partitionId))
+                        .isPresent();
     }
 
     /**
@@ -49,7 +53,7 @@ public final class ErasureRule {
     public static Optional<Reason> reasonToKeep(
             SetAsideLog log, Set<Integer> holders, MetadataImage image, long nowMs) {
         if (log.reason() != Reason.UNCONFIRMED) {
-            return Optional.of(log.reason());
+            return MirroredBackRule.covers(image, log) ? Optional.empty() : Optional.of(log.reason());
         }
         PartitionInfo partition = image.partitionOf(log.partitionId()).orElse(null);
         if (partition == null) {
@@ -57,7 +61,8 @@ public final class ErasureRule {
                 // An operator who has seen the log may have deleted the topic in order to restore it from there.
                 return log.isReported(nowMs) ? Optional.of(Reason.DELETED) : Optional.empty();
             }
-            return Optional.of(hasForked(image, log.topic()) ? Reason.REVERSED : Reason.UNLISTED);
+            return Optional.of(
+                    mayBeReplaced(image, log.topic(), log.partitionId()) ? Reason.REPLACED : Reason.UNLISTED);
         }
         if (log.generation() > partition.members().generation()) {
             return Optional.of(Reason.UNLISTED);
@@ -95,6 +100,14 @@ public final class ErasureRule {
                 .mapToLong(ReplicaName::incarnation)
                 .reduce(members.generation(), Math::min);
         return generation < latestIndex || members.generation() - generation > QuorumRecoveryRules.SKIPPED_INDEXES / 2;
+    }
+
+    /** An earlier release gives the replacement a random id, so that only its link shows it. */
+    private static boolean mayBeReplaced(MetadataImage image, String topic, UUID partitionId) {
+        return hasForked(image, topic)
+                || image.topic(topic)
+                        .filter(known -> RemovedRecords.isReplacedBy(partitionId, known.id()))
+                        .isPresent();
     }
 
     /** Whether the topic of that name belongs to a link that was reversed or failed over. */
