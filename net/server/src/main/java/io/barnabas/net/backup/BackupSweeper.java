@@ -9,6 +9,8 @@ import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.backup.rules.BackupChoice;
 import io.barnabas.net.backup.rules.BackupEntry;
 import io.barnabas.net.backup.rules.BackupName;
+import io.barnabas.net.backup.rules.PurgeRule;
+import io.barnabas.net.backup.rules.PurgeRule.Directory;
 import io.barnabas.net.backup.rules.Thinning;
 import io.barnabas.net.config.DynamicKeys;
 import io.barnabas.net.storage.StorageLayout;
@@ -30,15 +32,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sweeper of one cluster's objects: it purges the directories that no topic uses any more, a retention after it first
+ * The sweeper of one cluster's objects: it purges the directories that were given up ({@link PurgeRule}), a retention after it first
  * found them so, and thins out the metadata backups. For one thread; blocks.
  */
 final class BackupSweeper {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupSweeper.class);
     private static final String DELETED = "deleted/";
-    private static final Pattern TOPIC_DIRECTORY = Pattern.compile("[0-9a-f-]{36}\\.\\d+/");
+    private static final Pattern TOPIC_DIRECTORY =
+            Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\.\\d{1,18}/");
     private static final long RELIST_MS = Duration.ofDays(1).toMillis();
+
+    /** A time at which no retention begins, also for the sweeper of an earlier release. */
+    private static final long KEPT = Long.MAX_VALUE;
 
     private final ObjectStore objects;
     private final Barrier barrier;
@@ -61,6 +67,7 @@ final class BackupSweeper {
     /**
      * The content of the object that marks an unused directory.
      *
+     * @param noticedMs when the directory was found to be given up, or {@link #KEPT}
      * @param lastBackup the name of the last metadata backup with the topic; empty when there is none
      */
     record Marker(long noticedMs, String lastBackup) {}
@@ -80,7 +87,7 @@ final class BackupSweeper {
         unused.removeAll(used(image));
         Set<BackupName> pinned = new HashSet<>();
         Set<String> pending = new HashSet<>();
-        for (Map.Entry<String, Marker> marked : markers(unused, backups).entrySet()) {
+        for (Map.Entry<String, Marker> marked : markers(unused, backups, image).entrySet()) {
             if (!purge(marked.getKey(), marked.getValue(), image)) {
                 pending.add(markerOf(marked.getKey()));
                 BackupName.parse(marked.getValue().lastBackup()).ifPresent(pinned::add);
@@ -147,20 +154,36 @@ final class BackupSweeper {
         return DELETED + directory.split("/", -1)[2];
     }
 
-    /** Returns the marker of each unused directory, and writes those that are missing or damaged. */
-    private Map<String, Marker> markers(Set<String> unused, BackupDirectory backups) throws IOException {
+    /** Returns the marker of each unused directory, and writes those that are missing, damaged or outdated. */
+    private Map<String, Marker> markers(Set<String> unused, BackupDirectory backups, MetadataImage image)
+            throws IOException {
         Map<String, Marker> markers = new TreeMap<>();
         Map<String, Optional<String>> unmarked = new TreeMap<>();
         for (String directory : unused) {
             Optional<ObjectStore.Versioned> stored = objects.get(markerOf(directory));
             stored.flatMap(BackupSweeper::decode)
+                    .filter(marker ->
+                            marker.noticedMs() != KEPT || !PurgeRule.isGivenUp(image, Directory.parse(directory)))
                     .ifPresentOrElse(
                             marker -> markers.put(directory, marker),
                             () -> unmarked.put(directory, stored.map(ObjectStore.Versioned::version)));
         }
         Map<String, String> lastBackups = lastBackups(unmarked.keySet(), backups);
+        List<Directory> all = unused.stream().map(Directory::parse).toList();
         for (Map.Entry<String, Optional<String>> found : unmarked.entrySet()) {
-            Marker marker = new Marker(clockMs.getAsLong(), lastBackups.getOrDefault(found.getKey(), ""));
+            Directory directory = Directory.parse(found.getKey());
+            boolean isKept =
+                    !PurgeRule.isGivenUp(image, directory) && !PurgeRule.isPresumedDeleted(image, directory, all);
+            if (isKept) {
+                LOG.warn(
+                        "keeping {} in remote storage: no topic uses it, but it may have the last copy of records;"
+                                + " 'barnabas restore URL --topic {}/{} --as NEW' restores them",
+                        found.getKey(),
+                        directory.topic(),
+                        directory.topicId());
+            }
+            Marker marker =
+                    new Marker(isKept ? KEPT : clockMs.getAsLong(), lastBackups.getOrDefault(found.getKey(), ""));
             objects.replace(markerOf(found.getKey()), found.getValue(), new ObjectMapper().writeValueAsBytes(marker));
             markers.put(found.getKey(), marker);
         }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.backup.rules.BackupEntry;
 import io.barnabas.net.backup.rules.BackupFormat;
@@ -93,6 +95,43 @@ class BackupSweeperTest {
         assertThat(new BackupDirectory(objects).names()).containsExactly(newest);
         assertThat(objects.list("deleted/")).isEmpty();
         assertThat(root.resolve("topics/t/notes/mine")).exists();
+    }
+
+    @Test
+    void aDirectoryStaysWithItsLastBackupUntilItsTopicIsKnownToBeDeleted() throws IOException {
+        MetadataImage unlisted = MetadataImage.EMPTY.withFeatureLevel(FeatureLevels.NEWEST);
+        BackupName last = backup(1, new BackupEntry.Topic("i", "t", 1, 1, Map.of(), DIRECTORY, Map.of()));
+        backup(2);
+        sweep(0, unlisted);
+        sweep(2 * WEEK, unlisted);
+        sweep(0, unlisted.withTopicDeleted(TOPIC));
+
+        assertThat(root.resolve(DIRECTORY)).exists();
+        assertThat(new BackupDirectory(objects).names()).contains(last);
+
+        // The metadata remembers only the latest deletions.
+        sweep(WEEK, unlisted);
+
+        assertThat(root.resolve(DIRECTORY)).doesNotExist();
+    }
+
+    @Test
+    void theDirectoryOfAReplacedTopicStaysWhereDeletionsAreNotRecorded() throws IOException {
+        UUID id = RemovedRecords.replacementId(TOPIC.id(), UUID.randomUUID());
+        sweep(0, MetadataImage.EMPTY.withTopic(new TopicInfo(id, "t", TOPIC.partitions(), TOPIC.configs())));
+        sweep(WEEK, MetadataImage.EMPTY);
+        sweep(WEEK, MetadataImage.EMPTY);
+
+        assertThat(root.resolve(DIRECTORY)).exists();
+    }
+
+    @Test
+    void aDirectoryStaysWhenTheMetadataHasLostThatItsTopicIsTiered() throws IOException {
+        MetadataImage older = WITH.withTopic(new TopicInfo(TOPIC.id(), "t", TOPIC.partitions(), Map.of()));
+        sweep(0, older);
+        sweep(WEEK, older);
+
+        assertThat(root.resolve(DIRECTORY)).exists();
     }
 
     @Test
