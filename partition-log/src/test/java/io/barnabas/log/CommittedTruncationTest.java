@@ -16,6 +16,7 @@ import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -195,7 +196,11 @@ class CommittedTruncationTest {
                     && arguments[0].toString().endsWith("04.log")) {
                 throw new IOException("No space left on device");
             }
-            return method.invoke(SegmentFiles.direct(), arguments);
+            try {
+                return method.invoke(SegmentFiles.direct(), arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
         };
         SegmentFiles files = (SegmentFiles)
                 Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {SegmentFiles.class}, disk);

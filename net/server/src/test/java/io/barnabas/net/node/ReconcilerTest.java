@@ -93,9 +93,9 @@ class ReconcilerTest {
         until(() -> host.specs.size() == 3);
 
         quorum.apply(new MetadataCommand.AlterConfigs(
-                new ConfigResource.AllNodes(), Map.of("min.insync.replicas", "7"), List.of()));
+                new ConfigResource.AllNodes(), Map.of("min.insync.replicas", "2"), List.of()));
 
-        until(() -> host.specs.values().stream().allMatch(spec -> spec.config().minInsyncReplicas() == 7));
+        until(() -> host.specs.values().stream().allMatch(spec -> spec.config().minInsyncReplicas() == 2));
     }
 
     @Test

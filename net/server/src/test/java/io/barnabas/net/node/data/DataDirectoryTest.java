@@ -131,10 +131,12 @@ class DataDirectoryTest {
         assertThatThrownBy(() -> DataDirectory.open(path, 4))
                 .isInstanceOf(DataDirectoryException.class)
                 .hasMessageContaining("damaged");
-        Files.writeString(path.resolve("meta.properties"), "version=9\ncluster.id=x\nnode.id=4\n");
+        Files.writeString(
+                path.resolve("meta.properties"),
+                "version=" + (FeatureLevels.NEWEST + 1) + "\ncluster.id=x\nnode.id=4\n");
         assertThatThrownBy(() -> DataDirectory.open(path, 4))
                 .isInstanceOf(DataDirectoryException.class)
-                .hasMessageContaining("version '9'");
+                .hasMessageContaining("version '" + (FeatureLevels.NEWEST + 1) + "'");
     }
 
     @Test
