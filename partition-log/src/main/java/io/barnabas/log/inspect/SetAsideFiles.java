@@ -25,6 +25,7 @@ public final class SetAsideFiles {
      * @param fault the damage that follows them
      * @param next the position of the next part; -1 at the end of the file
      */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Part(byte[] batches, Optional<String> fault, long next) {}
 
     public SetAsideFiles(Path directory) throws IOException {
