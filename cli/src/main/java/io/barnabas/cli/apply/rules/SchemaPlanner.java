@@ -247,7 +247,6 @@ final class SchemaPlanner {
         return OptionalInt.empty();
     }
 
-    /** Deletes the versions that the file lacks, each after those that refer to it. */
     private boolean isUnmanaged(String subject) {
         return Unmanaged.isKeptSubject(subject)
                 && !wanted.schemas().containsKey(subject)
@@ -262,6 +261,7 @@ final class SchemaPlanner {
         }
     }
 
+    /** Deletes the versions that the file lacks, each after those that refer to it. */
     private void deleteOthers() {
         present.schemas().forEach((subject, versions) -> {
             if (isUnmanaged(subject)) {
