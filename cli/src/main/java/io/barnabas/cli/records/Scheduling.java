@@ -53,7 +53,7 @@ final class Scheduling {
             }
             String reason = "";
             try {
-                Instant time = Instant.ofEpochMilli(TimeText.parse(text.replaceFirst("^@", ""), Instant.now()));
+                Instant time = Instant.ofEpochMilli(TimeText.parse(text, Instant.now()));
                 if (time.isAfter(EARLIEST)) {
                     return new Due(ScheduleHeaders.AT, time.toString(), Optional.of(time));
                 }

@@ -121,6 +121,11 @@ public final class ScheduleHeaders {
         return true;
     }
 
+    /**
+     * Parses a stored time. The parsers of typed times cannot do this: they round down, guess units and zones, and reject an
+     * offset that the named region does not have, which can change with the JDK's zone data. They also accept forms that a
+     * leader of an earlier release could not read. {@code produce --at} converts a typed time to this form.
+     */
     private static long time(String text) {
         String invalid = AT + "=" + text + " is not a valid time: ";
         if (NUMBER.matcher(text).matches()) {

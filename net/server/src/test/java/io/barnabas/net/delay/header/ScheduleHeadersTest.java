@@ -84,6 +84,12 @@ class ScheduleHeadersTest {
                 .isEqualTo(new ScheduleRequest.Deliver(Long.MAX_VALUE, false));
     }
 
+    @Test
+    void aStoredOffsetHoldsWhateverTheRulesOfItsRegionAre() {
+        assertThat(parse("at=2030-01-01T02:00:00+02:00[Europe/Paris]", true))
+                .isEqualTo(new ScheduleRequest.Deliver(1_893_456_000_000L, false));
+    }
+
     private static ScheduleRequest parse(String headers, boolean hasKey) {
         List<RecordHeader> all = Stream.concat(
                         Stream.of(new RecordHeader("trace", new byte[] {-1})),
