@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.barnabas.cli.access.Limits;
 import io.barnabas.net.compare.rules.Description;
+import io.barnabas.net.config.SettingText;
 import io.barnabas.net.schema.format.SchemaChanges;
-import io.barnabas.net.text.SettingText;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -134,6 +134,9 @@ public final class SettingValues {
 
     /** Whether two stored values mean the same. */
     static boolean areEqual(Section section, String key, String one, String other) {
+        if (SettingText.isText(key) && !one.contains(",") && !other.contains(",")) {
+            return one.strip().equals(other.strip());
+        }
         return one.equals(other)
                 || (!section.isOfRegistry()
                         && !SettingText.isName(key)

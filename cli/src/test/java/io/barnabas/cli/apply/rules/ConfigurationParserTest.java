@@ -242,4 +242,13 @@ class ConfigurationParserTest {
                 .hasSize(2)
                 .allMatch(Change::isRemoval);
     }
+
+    @Test
+    void aThousandsSeparatorIsAMistakeAndTextIsNoNumber() {
+        assertThat(mistakes(
+                        "topics: {a: {partitions: 1.000, settings: {retention.ms: 604.000, retention.bytes: 1.000}}}"))
+                .hasSize(3);
+        assertThat(SettingValues.areEqual(Section.CLIENT_METRICS, "metrics", "1.0", "1"))
+                .isFalse();
+    }
 }

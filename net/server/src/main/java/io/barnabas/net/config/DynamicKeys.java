@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public final class DynamicKeys {
 
     private static final Pattern COARSE_TIME = Pattern.compile("^(log\\.(?:roll|retention))\\.(?:hours|minutes)$");
-    private static final Pattern LISTENER_PREFIX = Pattern.compile("^listener\\.name\\.[^.]+\\.");
+    static final Pattern LISTENER_PREFIX = Pattern.compile("^listener\\.name\\.[^.]+\\.");
 
     /** The settings that do not stand in {@code node.properties}. */
     private static final SettingTable ONLY_DYNAMIC = new SettingTable("node", "");

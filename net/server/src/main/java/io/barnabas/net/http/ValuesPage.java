@@ -2,9 +2,9 @@ package io.barnabas.net.http;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.barnabas.net.Causes;
+import io.barnabas.net.config.SettingText;
 import io.barnabas.net.text.AmountText;
 import io.barnabas.net.text.PrincipalText;
-import io.barnabas.net.text.SettingText;
 import io.barnabas.net.text.TimeText;
 import java.time.DateTimeException;
 import java.time.Instant;

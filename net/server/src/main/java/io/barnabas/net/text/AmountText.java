@@ -23,7 +23,7 @@ public final class AmountText {
             Pattern.compile("(-?" + DIGITS + ") *(?:([" + PREFIXES + "])i?)?b?", Pattern.CASE_INSENSITIVE);
 
     /** In many countries {@code 100.000} is one hundred thousand. */
-    private static final Pattern THOUSANDS = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d{3}");
+    private static final Pattern THOUSANDS = Pattern.compile("[-+]?[1-9]\\d{0,2}\\.\\d{3}");
 
     private static final Pattern BITS = Pattern.compile(".*[KMGTP]i?b");
 

@@ -1,10 +1,15 @@
-package io.barnabas.net.text;
+package io.barnabas.net.config;
 
+import io.barnabas.net.text.AmountText;
+import io.barnabas.net.text.DurationText;
+import io.barnabas.net.text.PropertiesText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigDef.Type;
 
 /**
  * Converts the value of a setting as people type it to the value that Kafka stores: {@code retention.ms=7d} is
@@ -30,7 +35,7 @@ public final class SettingText {
             return value;
         }
         try {
-            return converted(name, value.strip());
+            return isText(name) ? value.strip() : converted(name, value.strip());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
         }
@@ -39,6 +44,20 @@ public final class SettingText {
     /** Whether a setting holds a name, which is not a number even if it is {@code 007} or {@code 1e3}. */
     public static boolean isName(String setting) {
         return setting.endsWith(".name") || setting.endsWith(".prefix");
+    }
+
+    /** Whether a setting is declared as a string or a list, so that {@code 1.0} and {@code 1} are different values. */
+    public static boolean isText(String name) {
+        String key = DynamicKeys.LISTENER_PREFIX.matcher(name).replaceFirst("");
+        return Stream.of(
+                        TopicConfigs.all(),
+                        GroupConfigs.all(),
+                        ClientMetricsConfigs.all(),
+                        NodeKeys.all(),
+                        DynamicKeys.all())
+                .flatMap(table -> Stream.ofNullable(table.get(key)))
+                .map(setting -> setting.type().kafkaType())
+                .anyMatch(type -> type == Type.STRING || type == Type.LIST);
     }
 
     private static String converted(String name, String value) {

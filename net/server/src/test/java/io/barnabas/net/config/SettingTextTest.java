@@ -1,4 +1,4 @@
-package io.barnabas.net.text;
+package io.barnabas.net.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,6 +24,10 @@ class SettingTextTest {
         "flush.messages, 1e+06, 1000000",
         "errors.deadletterqueue.topic.name, 1e3, 1e3",
         "errors.deadletterqueue.topic.name, 1_0, 1_0",
+        "broker.rack, 1e3, 1e3",
+        "metrics, 1.0, 1.0",
+        "streams.rack.aware.assignment.tags, 1_0, 1_0",
+        "listener.name.outside.ssl.keystore.location, 1.0, 1.0",
         "retention.ms, 7D, 604800000",
         "retention.ms, 1H30M, 5400000",
         "retention.ms, 1M30S, 90000",
@@ -56,6 +60,11 @@ class SettingTextTest {
             retention.ms        | 999999999999999d | too long
             retention.ms        | P999999999999D   | too long
             log.retention.hours | 90m              | whole number of hours
+            retention.ms        | 604.000          | '604.000'
+            retention.ms        | +604.000         | '+604.000'
+            retention.ms        | 604.800.000      | not a valid duration
+            retention.bytes     | 1.000            | ambiguous
+            retention.bytes     | +1.000           | ambiguous
             retention.bytes     | 50%              | not a valid amount
             retention.bytes     | 500.000          | ambiguous
             retention.bytes     | 9000PB           | or is too large
@@ -92,5 +101,11 @@ class SettingTextTest {
                     + (random.nextBoolean() ? "B" : "iB");
             assertThat(SettingText.stored("retention.bytes", size)).as(size).isEqualTo(stored);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retention.ms", "retention.bytes", "flush.messages"})
+    void aNodeRejectsAThousandsSeparatorFromAnyClient(String name) {
+        assertThat(TopicConfigs.all().get(name).validationError("604.000")).isPresent();
     }
 }
