@@ -5,6 +5,7 @@ import io.barnabas.cli.records.Decoding;
 import io.barnabas.cli.records.RecordText;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.net.client.BytesText;
 import io.barnabas.net.schema.format.DecodedRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -89,12 +90,21 @@ final class GroupDeadLettersCommand implements Runnable {
         row.put("offset", letter.notes().offset());
         row.put("deliveries", letter.notes().deliveries());
         row.put("reason", letter.notes().reason());
-        row.put("key", excerpt(letter.record().key(), decoded.key()));
+        row.put("key", key(letter.record().key(), decoded.key()));
         row.put("value", excerpt(letter.record().value(), decoded.value()));
         if (output.format() == Output.Format.JSON) {
             RecordText.addDecoded(row, decoded);
         }
         return row;
+    }
+
+    private @Nullable String key(byte @Nullable [] key, Optional<DecodedRecord.Part> decoded) {
+        if (key == null) {
+            return null;
+        }
+        return output.isJson()
+                ? BytesText.ofKey(key)
+                : decoded.map(DecodedRecord.Part::json).orElse(BytesText.ofKeyInTable(key));
     }
 
     private @Nullable String excerpt(byte @Nullable [] bytes, Optional<DecodedRecord.Part> decoded) {

@@ -169,7 +169,7 @@ class SchemaCommandsTest {
     @Test
     void deadLettersAreFoundByTheirDecodedContent() throws Exception {
         done(order(""), "schema register jobs-value -");
-        done("{\"id\":4711,\"city\":\"Rome\"}", "produce jobs --schema");
+        done("\0".repeat(300) + "={\"id\":4711,\"city\":\"Rome\"}", "produce jobs --key-separator = --schema");
         done("config set group:workers share.auto.offset.reset=earliest errors.deadletterqueue.topic.name=dlq.workers");
         assertThat(done("take jobs --group workers --max 1 --then reject --decode"))
                 .contains("\"id\":4711");
@@ -179,6 +179,8 @@ class SchemaCommandsTest {
                         .contains("\"id\":4711"));
         assertThat(console("/api/v1/dead-letters?group=workers&contains=4711"))
                 .contains("\"valueJson\":\"{\\\"id\\\":4711");
+        assertThat(List.of(done("group dead-letters workers"), done("group dead-letters workers --output json")))
+                .allMatch(printed -> printed.contains("base64:" + "A".repeat(400)));
         assertThat(done("group redrive workers --filter 4711 --dry-run")).startsWith("1 dead");
     }
 

@@ -162,7 +162,7 @@ function DeadLetters({ group }) {
       { name: 'Offset', right: true, show: one => number(one.offset) },
       { name: 'Deliveries', right: true, show: one => one.deliveries },
       { name: 'Reason', show: one => one.reason },
-      { name: 'Key', show: one => html`<span class="mono">${one.keyJson ?? one.key}</span>` },
+      { name: 'Key', show: one => html`<span class="mono name">${one.keyJson ?? one.key}</span>` },
       { name: 'Value', show: one => html`<span class="mono">${one.valueJson ?? one.value}</span>` }
     ]} />` : html`<p class="soft">The group has no dead-letter topic, so records that are rejected or reach the delivery limit are skipped.</p>
       <${Command} words=${['config', 'set', `group:${group}`, `errors.deadletterqueue.topic.name=dlq.${group.replace(/[^\w.-]/g, '_').slice(0, 245)}`]} />`}</></div>`
