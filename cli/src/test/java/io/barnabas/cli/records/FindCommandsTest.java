@@ -29,6 +29,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
@@ -204,6 +206,39 @@ class FindCommandsTest {
             assertThat(succeed("find " + topic + " {\"id\":\t\"a,b\"} -f %s,").out())
                     .isEqualTo("spaced,compact,");
         });
+    }
+
+    @Test
+    void aKeyWithTooManyEncodingsIsSearchedInEveryVersion() throws Exception {
+        succeed("topic create wide --partitions 1");
+        for (int messages : List.of(1_001, 1_002)) {
+            Path line = Files.writeString(directory.resolve("wide"), "{\"id\":1}=" + messages + "\n");
+            Path proto = Files.writeString(
+                    directory.resolve("wide.proto"),
+                    IntStream.range(0, messages)
+                            .mapToObj(i -> "message M" + i + " { int32 id = 1; }")
+                            .collect(Collectors.joining("\n", "syntax = \"proto3\";", "")));
+            succeed("produce wide " + line + " --key-separator = --key-message M0 --key-schema " + proto);
+        }
+
+        assertThat(succeed("find wide {\"id\":1} -f %s,").out()).isEqualTo("1002,1001,");
+        assertThat(succeed("get wide {\"id\":1}").err()).contains("more than 1000 encodings");
+    }
+
+    @Test
+    void aKeyFromADumpSelectsItsRecords() throws Exception {
+        succeed("topic create dumped --partitions 1");
+        Path lines = Files.writeString(directory.resolve("dumped"), """
+                {"key":"base64:AP8=","value":"binary"}
+                {"key":"0x61","value":"text"}
+                {"key":"a","value":"letter"}
+                """);
+        succeed("produce dumped --records " + lines);
+
+        assertThat(succeed("find dumped 0x00ff -f %s").out()).isEqualTo("binary");
+        assertThat(succeed("get dumped 0x00ff").err()).contains("matched as hexadecimal");
+        assertThat(succeed("find dumped 0x61 -f %s").out()).isEqualTo("text");
+        assertNoValue(run("get dumped 0x00ff --key-format text"), 1, "no record");
     }
 
     @Test

@@ -23,7 +23,9 @@ public final class FindMessages {
     public static final short VERSION = 0;
 
     private static final int TAG = 10_002;
-    private static final int MAX_KEYS = 1_000;
+
+    /** The most encodings of a key that leaders of all releases accept. */
+    static final int MAX_KEYS = 1_000;
 
     private FindMessages() {}
 

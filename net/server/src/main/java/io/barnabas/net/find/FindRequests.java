@@ -203,12 +203,7 @@ public final class FindRequests {
                     .toList()
                     .forEach(CompletableFuture::join);
         }
-        Findings findings = Objects.requireNonNull(all.get());
-        return Answer.of(encodings
-                .note()
-                .filter(_ -> findings.records().isEmpty())
-                .map(findings::withNote)
-                .orElse(findings));
+        return Answer.of(encodings.addNotes(Objects.requireNonNull(all.get())));
     }
 
     /** Asks a leader to search its partitions, and waits for the findings. */

@@ -1,7 +1,9 @@
 package io.barnabas.net.find;
 
 import io.barnabas.net.find.rules.FindRequest;
+import io.barnabas.net.find.rules.Findings;
 import io.barnabas.net.find.rules.KeyFormat;
+import io.barnabas.net.find.rules.Match;
 import io.barnabas.net.schema.SchemaRegistry;
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.RecordEncoder;
@@ -13,12 +15,14 @@ import io.barnabas.net.schema.rules.Resolver;
 import io.barnabas.net.schema.rules.Subject;
 import io.barnabas.net.security.access.Access;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Turns the typed key of a search into the bytes that records with this key may have. */
@@ -26,8 +30,18 @@ record SearchedKeys(SchemaRegistry registry) {
 
     private static final Pattern STRING_OR_SEPARATOR = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|[,:]");
 
-    /** @param note the reason why the topic's key schemas were not used, if it has any */
-    record Encodings(List<byte[]> keys, Optional<String> note) {}
+    /** The bytes to search for, and the warnings that may apply to the result. */
+    record Encodings(List<byte[]> keys, List<Note> notes) {
+        Findings addNotes(Findings findings) {
+            Findings noted = findings;
+            for (Note note : notes) {
+                noted = note.applies().test(findings.records()) ? noted.withNote(note.text()) : noted;
+            }
+            return noted;
+        }
+    }
+
+    record Note(Predicate<List<Match>> applies, String text) {}
 
     /**
      * Returns the encodings of a request's key; none when it has no key. May wait for the registry.
@@ -38,7 +52,7 @@ record SearchedKeys(SchemaRegistry registry) {
     Encodings of(FindRequest request, Access access) throws IOException {
         String key = request.key();
         if (key == null) {
-            return new Encodings(List.of(), Optional.empty());
+            return new Encodings(List.of(), List.of());
         }
         KeyFormat format = request.keyFormat();
         List<byte[]> encodings = new ArrayList<>();
@@ -48,12 +62,22 @@ record SearchedKeys(SchemaRegistry registry) {
         List<Resolver.Resolved> versions = format.usesSchemas()
                 ? registry.currentResolver().resolveAll(Subject.parse(subject), SchemaRegistry.rights(access))
                 : List.of();
+        List<byte[]> alternatives = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
+        format.dumpedBytes(key).ifPresent(binary -> {
+            alternatives.add(binary);
+            notes.add(new Note(
+                    records -> records.stream().anyMatch(match -> Arrays.equals(match.key(), binary)),
+                    "The key matched as hexadecimal bytes; the key format 'text' searches only for the text."));
+        });
         int withoutSchema = encodings.size();
         for (Resolver.Resolved version : versions) {
             try {
-                for (byte[] payload : payloads(version.schema(), key)) {
-                    encodings.add(new SchemaId.Numeric(version.id()).before(payload));
-                }
+                List<byte[]> all = payloads(version.schema(), key).stream()
+                        .map(payload -> new SchemaId.Numeric(version.id()).before(payload.array()))
+                        .toList();
+                encodings.add(all.getFirst());
+                alternatives.addAll(all.subList(1, all.size()));
             } catch (SchemaException e) {
                 failure = "no version of subject '" + subject + "' can encode the key; with version "
                         + version.version().version() + ", " + e.getMessage();
@@ -62,22 +86,33 @@ record SearchedKeys(SchemaRegistry registry) {
         if (encodings.isEmpty()) {
             throw new IllegalArgumentException(failure);
         }
-        return new Encodings(
-                encodings,
-                versions.isEmpty() || encodings.size() > withoutSchema
-                        ? Optional.empty()
-                        : Optional.of("The key was searched without a schema: " + failure));
+        if (!versions.isEmpty() && encodings.size() == withoutSchema) {
+            notes.add(new Note(List::isEmpty, "The key was searched without a schema: " + failure));
+        }
+        int room = Math.max(0, FindMessages.MAX_KEYS - encodings.size());
+        alternatives.stream().limit(room).forEach(encodings::add);
+        if (alternatives.size() > room) {
+            notes.add(new Note(
+                    _ -> true,
+                    "The key has more than " + FindMessages.MAX_KEYS
+                            + " encodings, so some schema versions were searched only with their first fitting message or layout."
+                            + " To find other records, specify the key's bytes."));
+        }
+        return new Encodings(encodings, notes);
     }
 
-    /** Returns the payloads that are all printed as this key: one for each Protobuf message and each usual layout of JSON. */
-    private static Set<byte[]> payloads(ParsedSchema schema, String key) throws SchemaException {
-        Set<byte[]> payloads = new TreeSet<>(Arrays::compare);
+    /**
+     * Returns the payloads that are all printed as this key: one for each Protobuf message and each usual layout of JSON. The
+     * first is the key as typed, in the first message that fits.
+     */
+    private static Set<ByteBuffer> payloads(ParsedSchema schema, String key) throws SchemaException {
+        Set<ByteBuffer> payloads = new LinkedHashSet<>();
         List<SchemaException> failures = new ArrayList<>();
         List<Optional<String>> messages = new ArrayList<>(List.of(Optional.empty()));
         schema.recordNames().forEach(name -> messages.add(Optional.of(name)));
         for (Optional<String> message : messages) {
             try {
-                payloads.add(new RecordEncoder(schema, message).key(key));
+                payloads.add(ByteBuffer.wrap(new RecordEncoder(schema, message).key(key)));
             } catch (SchemaException e) {
                 failures.add(e);
             }
@@ -87,8 +122,8 @@ record SearchedKeys(SchemaRegistry registry) {
         }
         try {
             String compact = JsonText.compact(key);
-            payloads.add(schema.encodeText(compact, Optional.empty()));
-            payloads.add(schema.encodeText(spaced(compact), Optional.empty()));
+            payloads.add(ByteBuffer.wrap(schema.encodeText(compact, Optional.empty())));
+            payloads.add(ByteBuffer.wrap(schema.encodeText(spaced(compact), Optional.empty())));
         } catch (InvalidJsonException | SchemaException e) {
             // The key is a string without quotes, or is not of the first message. Neither has another layout.
         }

@@ -63,6 +63,14 @@ public enum KeyFormat {
         }
     }
 
+    /** Returns the binary key that {@code log dump} prints as this text, if this format searches for it too. */
+    public Optional<byte[]> dumpedBytes(String key) {
+        return this == AUTO && key.length() % 2 == 0 && key.matches("0x[0-9a-f]+")
+                ? HEX.bytes(key)
+                        .filter(bytes -> !BytesText.ofHeader(bytes).equals(new String(bytes, StandardCharsets.UTF_8)))
+                : Optional.empty();
+    }
+
     private static byte[] bigEndian(long number, int length) {
         return Arrays.copyOfRange(
                 ByteBuffer.allocate(Long.BYTES).putLong(number).array(), Long.BYTES - length, Long.BYTES);
