@@ -3,18 +3,30 @@ package io.barnabas.net.find;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.LinkSource;
+import io.barnabas.metadata.rules.image.MirrorTopic;
+import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.api.Caller;
 import io.barnabas.net.find.rules.FindRequest;
 import io.barnabas.net.find.rules.Findings;
 import io.barnabas.net.find.rules.KeyFormat;
 import io.barnabas.net.kafka.testing.FakeBroker;
+import io.barnabas.net.kafka.testing.NoPeers;
 import io.barnabas.net.schema.SchemaRegistry;
 import io.barnabas.net.security.quota.ClientQuotas;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +69,50 @@ class FindRequestsTest {
         assertThat(ask(new FindMessages.LeaderPart(List.of(), null, null)).status())
                 .as("asked by an earlier release")
                 .isEqualTo(200);
+    }
+
+    @Test
+    void anAnswerIsIncompleteWithoutAQuorumAlthoughAllLeadersRespond() throws Exception {
+        ApiMessage ofLeader = FindMessages.response(ask(new FindMessages.LeaderPart(List.of(), null, orders)));
+        broker.peers(new NoPeers() {
+            @Override
+            public CompletableFuture<ApiMessage> ask(
+                    NodeInfo node, Visitor visitor, short version, ApiMessage request, Duration timeout) {
+                return CompletableFuture.completedFuture(ofLeader);
+            }
+        });
+        assertThat(ask(null).findings().omissions()).isEmpty();
+
+        broker.quorum().available(false);
+
+        Findings findings = ask(null).findings();
+        assertThat(findings.mayLackNewer()).isTrue();
+        assertThat(findings.omissions().getFirst().inWords()).contains("quorum does not respond");
+    }
+
+    @Test
+    void aSearchIsRefusedWhileTheLinkIsReversing() throws Exception {
+        broker.quorum().apply(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.NEWEST));
+        var definition = new Link.Definition(
+                new LinkSource("new", List.of("lyon:9092"), Map.of()), List.of("orders"), Optional.empty());
+        broker.quorum()
+                .apply(new LinkCommand.CreateReversingLink(
+                        new LinkCommand.CreateLink(UUID.randomUUID(), "paris", definition, 0),
+                        Map.of(orders, new MirrorTopic("source", 0, List.of(0L)))));
+
+        assertThat(ask(null).status()).isEqualTo(503);
+        assertThat(ask(null).error()).contains("is being reversed");
+
+        broker.quorum()
+                .apply(new LinkCommand.FinishReverse(
+                        broker.quorum()
+                                .image()
+                                .links()
+                                .named("paris")
+                                .orElseThrow()
+                                .ref(),
+                        1));
+        assertThat(ask(null).status()).isEqualTo(200);
     }
 
     private FindMessages.Answer ask(FindMessages.LeaderPart part) throws Exception {

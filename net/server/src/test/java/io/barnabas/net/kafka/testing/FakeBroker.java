@@ -45,6 +45,7 @@ public final class FakeBroker implements Broker, AutoCloseable {
     private final FakeGroups groups = new FakeGroups(quorum);
     private final FakeHost host;
     private final BrokerSettings settings;
+    private volatile Peers peers = new NoPeers();
 
     /** A broker of common settings, with its files in {@code directory}. */
     public FakeBroker(Path directory) {
@@ -163,7 +164,11 @@ public final class FakeBroker implements Broker, AutoCloseable {
 
     @Override
     public Peers peers() {
-        return new NoPeers();
+        return peers;
+    }
+
+    public void peers(Peers now) {
+        peers = now;
     }
 
     @Override
