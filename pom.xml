@@ -81,7 +81,6 @@
     <!-- Newer than those that protobuf-java-util and kafka-clients ask for. -->
     <gson.version>2.13.2</gson.version>
     <snappy.version>1.1.10.8</snappy.version>
-    <wire.version>7.2.2</wire.version>
     <common-protos.version>2.63.1</common-protos.version>
     <!-- The newest for Jackson 2. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
@@ -317,25 +316,6 @@
           <exclusion>
             <groupId>org.apache.commons</groupId>
             <artifactId>commons-compress</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>com.squareup.wire</groupId>
-        <artifactId>wire-schema-jvm</artifactId>
-        <version>${wire.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>com.google.guava</groupId>
-            <artifactId>guava</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>com.squareup</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>com.palantir.javapoet</groupId>
-            <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
       </dependency>

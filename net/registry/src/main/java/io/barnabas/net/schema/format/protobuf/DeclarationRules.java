@@ -43,7 +43,8 @@ final class DeclarationRules {
             checkEnum(Symbols.qualify(scope, type.getName()), type, proto3);
         }
         for (FieldDescriptorProto extension : extensions) {
-            checkNumber(Symbols.qualify(scope, extension.getName()), extension.getNumber());
+            // A message set takes higher numbers. protobuf-java compares the number with the extension ranges.
+            checkNumber(Symbols.qualify(scope, extension.getName()), Math.min(extension.getNumber(), MAX_FIELD_NUMBER));
         }
     }
 

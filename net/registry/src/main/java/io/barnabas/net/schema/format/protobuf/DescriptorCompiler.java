@@ -9,22 +9,20 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import com.google.protobuf.TextFormat;
-import com.squareup.wire.Syntax;
-import com.squareup.wire.schema.Field.Label;
-import com.squareup.wire.schema.internal.parser.EnumConstantElement;
-import com.squareup.wire.schema.internal.parser.EnumElement;
-import com.squareup.wire.schema.internal.parser.ExtendElement;
-import com.squareup.wire.schema.internal.parser.ExtensionsElement;
-import com.squareup.wire.schema.internal.parser.FieldElement;
-import com.squareup.wire.schema.internal.parser.GroupElement;
-import com.squareup.wire.schema.internal.parser.MessageElement;
-import com.squareup.wire.schema.internal.parser.OneOfElement;
-import com.squareup.wire.schema.internal.parser.ProtoFileElement;
-import com.squareup.wire.schema.internal.parser.ReservedElement;
-import com.squareup.wire.schema.internal.parser.RpcElement;
-import com.squareup.wire.schema.internal.parser.ServiceElement;
-import com.squareup.wire.schema.internal.parser.TypeElement;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.EnumConstantElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.EnumElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ExtendElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ExtensionsElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.FieldElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.IntRange;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.Label;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.MessageElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OneOfElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ReservedElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.RpcElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ServiceElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.TypeElement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -33,9 +31,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kotlin.ranges.IntRange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,21 +49,21 @@ final class DescriptorCompiler {
                     && type != FieldDescriptorProto.Type.TYPE_GROUP)
             .collect(Collectors.toUnmodifiableMap(Literals::typeName, type -> type));
 
-    private final ProtoFileElement tree;
+    private final ProtoTree tree;
     private final Symbols.View types;
     private final OptionCompiler options;
     private final boolean proto3;
     private int nameLengths;
 
-    DescriptorCompiler(ProtoFileElement tree, Symbols.View types, OptionCompiler options) {
+    DescriptorCompiler(ProtoTree tree, Symbols.View types, OptionCompiler options) {
         this.tree = tree;
         this.types = types;
         this.options = options;
-        this.proto3 = tree.getSyntax() == Syntax.PROTO_3;
+        this.proto3 = "proto3".equals(tree.syntax());
     }
 
-    static List<String> imports(ProtoFileElement file) {
-        return Stream.of(file.getImports(), file.getPublicImports(), file.getWeakImports())
+    static List<String> imports(ProtoTree file) {
+        return Stream.of(file.imports(), file.publicImports(), file.weakImports())
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
@@ -73,86 +71,91 @@ final class DescriptorCompiler {
 
     FileDescriptorProto compile(String name) throws SchemaException {
         FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder().setName(name);
-        String scope = Objects.requireNonNullElse(tree.getPackageName(), "");
+        String scope = Objects.requireNonNullElse(tree.packageName(), "");
         if (!scope.isEmpty()) {
             file.setPackage(scope);
         }
-        if (tree.getSyntax() != null) {
+        if (tree.syntax() != null) {
             file.setSyntax(proto3 ? "proto3" : "proto2");
         }
         for (String path : imports(tree)) {
-            if (tree.getPublicImports().contains(path)) {
+            if (tree.publicImports().contains(path)) {
                 file.addPublicDependency(file.getDependencyCount());
-            } else if (tree.getWeakImports().contains(path)) {
+            } else if (tree.weakImports().contains(path)) {
                 file.addWeakDependency(file.getDependencyCount());
             }
             file.addDependency(path);
         }
-        for (TypeElement type : tree.getTypes()) {
+        for (TypeElement type : tree.types()) {
             if (type instanceof MessageElement message) {
                 file.addMessageType(message(scope, message));
             } else {
                 file.addEnumType(enumeration(scope, (EnumElement) type));
             }
         }
-        for (ServiceElement service : tree.getServices()) {
+        for (ServiceElement service : tree.services()) {
             file.addService(service(scope, service));
         }
-        file.addAllExtension(extensions(scope, tree.getExtendDeclarations()));
-        options.apply(file, tree.getOptions(), scope);
+        file.addAllExtension(extensions(scope, tree.extendDeclarations(), file::addMessageType));
+        options.apply(file, tree.options(), scope);
         return file.build();
     }
 
     private DescriptorProto message(String outer, MessageElement element) throws SchemaException {
-        String scope = Symbols.qualify(outer, element.getName());
-        DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(element.getName());
-        for (TypeElement type : element.getNestedTypes()) {
+        String scope = Symbols.qualify(outer, element.name());
+        DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(element.name());
+        for (TypeElement type : element.nestedTypes()) {
             if (type instanceof MessageElement nested) {
                 message.addNestedType(message(scope, nested));
             } else {
                 message.addEnumType(enumeration(scope, (EnumElement) type));
             }
         }
-        List<FieldDescriptorProto.Builder> fields = members(scope, message, element.getFields(), element.getGroups());
-        for (OneOfElement oneof : element.getOneOfs()) {
+        List<FieldDescriptorProto.Builder> fields = members(scope, message, element.fields());
+        for (OneOfElement oneof : element.oneOfs()) {
             fields.addAll(oneof(scope, message, oneof));
         }
         addSyntheticOneofs(message, fields);
         fields.forEach(message::addField);
-        for (ReservedElement reserved : element.getReserveds()) {
-            for (Object value : reserved.getValues()) {
+        options.apply(message, element.options(), scope, outer);
+        int max = message.getOptions().getMessageSetWireFormat()
+                ? Integer.MAX_VALUE - 1
+                : DeclarationRules.MAX_FIELD_NUMBER;
+        for (ReservedElement reserved : element.reserveds()) {
+            for (Object value : reserved.values()) {
                 if (value instanceof String name) {
                     message.addReservedName(name);
                 } else {
-                    message.addReservedRangeBuilder().setStart(first(value)).setEnd(exclusiveEnd(value));
+                    message.addReservedRangeBuilder()
+                            .setStart(first(value))
+                            .setEnd((last(value) == IntRange.MAX ? max : last(value)) + 1);
                 }
             }
         }
-        for (ExtensionsElement ranges : element.getExtensions()) {
+        for (ExtensionsElement ranges : element.extensions()) {
             DescriptorProto.ExtensionRange.Builder range = DescriptorProto.ExtensionRange.newBuilder();
-            options.apply(range, ranges.getOptions(), scope);
-            if (range.hasOptions() && ranges.getValues().size() > 1) {
+            options.apply(range, ranges.options(), scope, outer);
+            if (range.hasOptions() && ranges.values().size() > 1) {
                 options.spend((long) range.getOptions().getSerializedSize()
-                        * ranges.getValues().size());
+                        * ranges.values().size());
             }
-            for (Object value : ranges.getValues()) {
-                message.addExtensionRange(range.setStart(first(value)).setEnd(exclusiveEnd(value)));
+            for (Object value : ranges.values()) {
+                message.addExtensionRange(range.setStart(first(value)).setEnd(Math.min(last(value), max) + 1));
             }
         }
-        message.addAllExtension(extensions(scope, element.getExtendDeclarations()));
-        options.apply(message, element.getOptions(), scope);
+        message.addAllExtension(extensions(scope, element.extendDeclarations(), message::addNestedType));
         return message.build();
     }
 
     private List<FieldDescriptorProto.Builder> oneof(String scope, DescriptorProto.Builder message, OneOfElement oneof)
             throws SchemaException {
-        for (FieldElement field : oneof.getFields()) {
+        for (FieldElement field : oneof.fields()) {
             refuseMap(scope, field, "a member of a oneof");
         }
-        List<FieldDescriptorProto.Builder> members = members(scope, message, oneof.getFields(), oneof.getGroups());
+        List<FieldDescriptorProto.Builder> members = members(scope, message, oneof.fields());
         if (!members.isEmpty()) {
             members.forEach(member -> member.setOneofIndex(message.getOneofDeclCount()));
-            options.apply(message.addOneofDeclBuilder().setName(oneof.getName()), oneof.getOptions(), scope);
+            options.apply(message.addOneofDeclBuilder().setName(oneof.name()), oneof.options(), scope);
         }
         return members;
     }
@@ -177,35 +180,32 @@ final class DescriptorCompiler {
 
     /** Compiles fields and groups, and adds the types of maps and groups to their message. */
     private List<FieldDescriptorProto.Builder> members(
-            String scope, DescriptorProto.Builder message, List<FieldElement> fields, List<GroupElement> groups)
-            throws SchemaException {
+            String scope, DescriptorProto.Builder message, List<FieldElement> fields) throws SchemaException {
         List<FieldDescriptorProto.Builder> members = new ArrayList<>();
-        for (FieldElement field : fields) {
-            members.add(isMap(field) ? map(scope, message, field) : field(scope, field));
-        }
-        for (GroupElement group : groups) {
-            String name = Symbols.qualify(scope, group.getName());
-            if (proto3) {
-                throw new SchemaException(name + ": proto3 has no groups");
-            }
-            DescriptorProto.Builder type = DescriptorProto.newBuilder().setName(group.getName());
-            members(name, type, group.getFields(), List.of()).forEach(type::addField);
-            message.addNestedType(type);
-            members.add(FieldDescriptorProto.newBuilder()
-                    .setName(group.getName().toLowerCase(Locale.ROOT))
-                    .setNumber(group.getTag())
-                    .setLabel(label(group.getLabel()))
-                    .setType(FieldDescriptorProto.Type.TYPE_GROUP)
-                    .setTypeName("." + name));
+        for (FieldElement field : fields.stream()
+                .sorted(Comparator.comparing(FieldElement::isGroup))
+                .toList()) {
+            members.add(isMap(field) ? map(scope, message, field) : field(scope, field, message::addNestedType));
         }
         return members;
     }
 
-    private FieldDescriptorProto.Builder field(String scope, FieldElement element) throws SchemaException {
+    private FieldDescriptorProto.Builder field(String scope, FieldElement element, Consumer<DescriptorProto> groupTypes)
+            throws SchemaException {
         FieldDescriptorProto.Builder field = untypedField(scope, element);
-        String path = Symbols.qualify(scope, element.getName());
-        setType(field, scope, element.getType(), path);
-        String literal = element.getDefaultValue();
+        String path = Symbols.qualify(scope, element.name());
+        MessageElement group = element.group();
+        if (group == null) {
+            setType(field, scope, element.type(), path);
+        } else if (proto3) {
+            throw new SchemaException(path + ": proto3 has no groups");
+        } else {
+            groupTypes.accept(message(scope, group));
+            field.setName(group.name().toLowerCase(Locale.ROOT))
+                    .setType(FieldDescriptorProto.Type.TYPE_GROUP)
+                    .setTypeName("." + path);
+        }
+        String literal = element.defaultValue();
         if (literal != null) {
             field.setDefaultValue(defaultValue(field.getType(), literal, path));
         }
@@ -213,18 +213,18 @@ final class DescriptorCompiler {
     }
 
     private FieldDescriptorProto.Builder untypedField(String scope, FieldElement element) throws SchemaException {
-        Symbols.checkLength(element.getName());
+        Symbols.checkLength(element.name());
         FieldDescriptorProto.Builder field = FieldDescriptorProto.newBuilder()
-                .setName(element.getName())
-                .setNumber(element.getTag())
-                .setLabel(label(element.getLabel()));
-        if (proto3 && element.getLabel() == Label.OPTIONAL) {
+                .setName(element.name())
+                .setNumber(element.tag())
+                .setLabel(label(element.label()));
+        if (proto3 && element.label() == Label.OPTIONAL) {
             field.setProto3Optional(true);
         }
-        if (element.getJsonName() != null) {
-            field.setJsonName(element.getJsonName());
+        if (element.jsonName() != null) {
+            field.setJsonName(element.jsonName());
         }
-        options.apply(field, element.getOptions(), scope);
+        options.apply(field, element.options(), scope);
         return field;
     }
 
@@ -241,16 +241,18 @@ final class DescriptorCompiler {
 
     private FieldDescriptorProto.Builder map(String scope, DescriptorProto.Builder message, FieldElement element)
             throws SchemaException {
-        String path = Symbols.qualify(scope, element.getName());
-        if (element.getDefaultValue() != null) {
+        String path = Symbols.qualify(scope, element.name());
+        if (element.defaultValue() != null) {
             throw new SchemaException(path + ": a map has no default value");
         }
-        String type = element.getType();
+        String type = element.type();
         int comma = type.indexOf(',');
         List<String> parts =
                 List.of(type.substring("map<".length(), comma), type.substring(comma + 2, type.length() - 1));
+        String name = Normalizer.camelCase("_" + element.name()) + "Entry";
+        // For the field _1, protoc chooses a name that protobuf-java rejects.
         DescriptorProto.Builder entry =
-                DescriptorProto.newBuilder().setName(Normalizer.camelCase("_" + element.getName()) + "Entry");
+                DescriptorProto.newBuilder().setName(Character.isDigit(name.charAt(0)) ? "_" + name : name);
         entry.getOptionsBuilder().setMapEntry(true);
         for (int i = 0; i < parts.size(); i++) {
             FieldDescriptorProto.Builder part = entry.addFieldBuilder()
@@ -280,68 +282,66 @@ final class DescriptorCompiler {
         }
     }
 
-    private List<FieldDescriptorProto> extensions(String scope, List<ExtendElement> blocks) throws SchemaException {
+    private List<FieldDescriptorProto> extensions(
+            String scope, List<ExtendElement> blocks, Consumer<DescriptorProto> groupTypes) throws SchemaException {
         List<FieldDescriptorProto> extensions = new ArrayList<>();
         for (ExtendElement block : blocks) {
-            String extendee = fullName(scope, block.getName(), "extend " + block.getName());
-            for (FieldElement field : block.getFields()) {
+            String extendee = fullName(scope, block.name(), "extend " + block.name());
+            for (FieldElement field : block.fields()) {
                 refuseMap(scope, field, "an extension");
                 countName(extendee);
-                extensions.add(field(scope, field).setExtendee(extendee).build());
+                extensions.add(
+                        field(scope, field, groupTypes).setExtendee(extendee).build());
             }
         }
         return extensions;
     }
 
     private EnumDescriptorProto enumeration(String scope, EnumElement element) throws SchemaException {
-        EnumDescriptorProto.Builder type = EnumDescriptorProto.newBuilder().setName(element.getName());
-        List<EnumConstantElement> constants = new ArrayList<>(element.getConstants());
-        if (proto3 && !constants.isEmpty() && constants.getFirst().getTag() != 0) {
+        EnumDescriptorProto.Builder type = EnumDescriptorProto.newBuilder().setName(element.name());
+        List<EnumConstantElement> constants = new ArrayList<>(element.constants());
+        if (proto3 && !constants.isEmpty() && constants.getFirst().tag() != 0) {
             // Zero must be the first value, but a normalized text has the negative ones before it.
-            constants.sort(Comparator.comparing(constant -> constant.getTag() != 0));
+            constants.sort(Comparator.comparing(constant -> constant.tag() != 0));
         }
         for (EnumConstantElement constant : constants) {
-            Symbols.checkLength(constant.getName());
+            Symbols.checkLength(constant.name());
             EnumValueDescriptorProto.Builder value =
-                    type.addValueBuilder().setName(constant.getName()).setNumber(constant.getTag());
-            options.apply(value, constant.getOptions(), scope);
+                    type.addValueBuilder().setName(constant.name()).setNumber(constant.tag());
+            options.apply(value, constant.options(), scope);
         }
-        for (ReservedElement reserved : element.getReserveds()) {
-            for (Object value : reserved.getValues()) {
+        for (ReservedElement reserved : element.reserveds()) {
+            for (Object value : reserved.values()) {
                 if (value instanceof String name) {
                     type.addReservedName(name);
                 } else {
-                    // Wire reads "max" as the highest number of a field, also in an enum.
-                    boolean toMax = value instanceof IntRange && last(value) == DeclarationRules.MAX_FIELD_NUMBER;
-                    type.addReservedRangeBuilder()
-                            .setStart(first(value))
-                            .setEnd(toMax ? Integer.MAX_VALUE : last(value));
+                    type.addReservedRangeBuilder().setStart(first(value)).setEnd(last(value));
                 }
             }
         }
-        options.apply(type, element.getOptions(), scope);
+        options.apply(type, element.options(), scope);
         return type.build();
     }
 
     private ServiceDescriptorProto service(String scope, ServiceElement element) throws SchemaException {
-        Symbols.checkLength(element.getName());
+        Symbols.checkLength(element.name());
         ServiceDescriptorProto.Builder service =
-                ServiceDescriptorProto.newBuilder().setName(element.getName());
-        for (RpcElement rpc : element.getRpcs()) {
-            String path = Symbols.qualify(scope, element.getName() + "." + rpc.getName());
+                ServiceDescriptorProto.newBuilder().setName(element.name());
+        for (RpcElement rpc : element.rpcs()) {
+            String path = Symbols.qualify(scope, element.name() + "." + rpc.name());
             MethodDescriptorProto.Builder method = service.addMethodBuilder()
-                    .setName(rpc.getName())
-                    .setInputType(fullName(scope, rpc.getRequestType(), path))
-                    .setOutputType(fullName(scope, rpc.getResponseType(), path));
-            if (rpc.getRequestStreaming()) {
+                    .setName(rpc.name())
+                    .setInputType(fullName(scope, rpc.requestType(), path))
+                    .setOutputType(fullName(scope, rpc.responseType(), path));
+            if (rpc.requestStreaming()) {
                 method.setClientStreaming(true);
             }
-            if (rpc.getResponseStreaming()) {
+            if (rpc.responseStreaming()) {
                 method.setServerStreaming(true);
             }
-            options.apply(method, rpc.getOptions(), scope);
+            options.apply(method, rpc.options(), scope);
         }
-        options.apply(service, element.getOptions(), scope);
+        options.apply(service, element.options(), scope);
         return service.build();
     }
 
@@ -360,12 +360,12 @@ final class DescriptorCompiler {
     }
 
     private static boolean isMap(FieldElement field) {
-        return field.getType().startsWith("map<");
+        return field.type().startsWith("map<");
     }
 
     private static void refuseMap(String scope, FieldElement field, String role) throws SchemaException {
         if (isMap(field)) {
-            throw new SchemaException(Symbols.qualify(scope, field.getName()) + ": a map cannot be " + role);
+            throw new SchemaException(Symbols.qualify(scope, field.name()) + ": a map cannot be " + role);
         }
     }
 
@@ -379,14 +379,10 @@ final class DescriptorCompiler {
     }
 
     private static int first(Object numbers) {
-        return numbers instanceof IntRange range ? range.getFirst() : (Integer) numbers;
+        return numbers instanceof IntRange range ? range.first() : (Integer) numbers;
     }
 
     private static int last(Object numbers) {
-        return numbers instanceof IntRange range ? range.getLast() : (Integer) numbers;
-    }
-
-    private static int exclusiveEnd(Object numbers) {
-        return Math.min(last(numbers), DeclarationRules.MAX_FIELD_NUMBER) + 1;
+        return numbers instanceof IntRange range ? range.last() : (Integer) numbers;
     }
 }

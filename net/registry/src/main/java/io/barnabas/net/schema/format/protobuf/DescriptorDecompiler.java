@@ -10,24 +10,21 @@ import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
 import com.google.protobuf.ExtensionRegistry;
 import com.google.protobuf.TextFormat;
-import com.squareup.wire.Syntax;
-import com.squareup.wire.schema.Field.Label;
-import com.squareup.wire.schema.Location;
-import com.squareup.wire.schema.internal.parser.EnumConstantElement;
-import com.squareup.wire.schema.internal.parser.EnumElement;
-import com.squareup.wire.schema.internal.parser.ExtendElement;
-import com.squareup.wire.schema.internal.parser.ExtensionsElement;
-import com.squareup.wire.schema.internal.parser.FieldElement;
-import com.squareup.wire.schema.internal.parser.GroupElement;
-import com.squareup.wire.schema.internal.parser.MessageElement;
-import com.squareup.wire.schema.internal.parser.OneOfElement;
-import com.squareup.wire.schema.internal.parser.OptionElement;
-import com.squareup.wire.schema.internal.parser.ProtoFileElement;
-import com.squareup.wire.schema.internal.parser.ReservedElement;
-import com.squareup.wire.schema.internal.parser.RpcElement;
-import com.squareup.wire.schema.internal.parser.ServiceElement;
-import com.squareup.wire.schema.internal.parser.TypeElement;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.EnumConstantElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.EnumElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ExtendElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ExtensionsElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.FieldElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.IntRange;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.Label;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.MessageElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OneOfElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OptionElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ReservedElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.RpcElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ServiceElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.TypeElement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,7 +36,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kotlin.ranges.IntRange;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +45,6 @@ import org.jspecify.annotations.Nullable;
  * message indexes. Only the normalized form has {@code map<K, V>}.
  */
 final class DescriptorDecompiler {
-    private static final Location NOWHERE = Location.get("");
     private static final Pattern NAME = Pattern.compile("[\\w.]++");
 
     private final OptionDecompiler options;
@@ -62,20 +57,20 @@ final class DescriptorDecompiler {
         this.proto3 = proto3;
     }
 
-    static ProtoFileElement decompile(FileDescriptorProto file, ExtensionRegistry extensions, boolean normalize)
+    static ProtoTree decompile(FileDescriptorProto file, ExtensionRegistry extensions, boolean normalize)
             throws SchemaException {
-        Syntax syntax = switch (file.getSyntax()) {
+        String syntax = switch (file.getSyntax()) {
             case "" -> null;
-            case "proto2" -> normalize ? null : Syntax.PROTO_2;
-            case "proto3" -> Syntax.PROTO_3;
+            case "proto2" -> normalize ? null : "proto2";
+            case "proto3" -> "proto3";
             case "editions" -> throw ProtoText.editions();
             default -> throw new SchemaException("The syntax " + file.getSyntax() + " is unknown");
         };
         OptionDecompiler options = new OptionDecompiler(extensions, normalize);
-        return new DescriptorDecompiler(options, normalize, syntax == Syntax.PROTO_3).file(file, syntax);
+        return new DescriptorDecompiler(options, normalize, "proto3".equals(syntax)).file(file, syntax);
     }
 
-    private ProtoFileElement file(FileDescriptorProto file, @Nullable Syntax syntax) throws SchemaException {
+    private ProtoTree file(FileDescriptorProto file, @Nullable String syntax) throws SchemaException {
         List<String> plain = new ArrayList<>();
         List<String> exported = new ArrayList<>();
         List<String> weak = new ArrayList<>();
@@ -93,16 +88,17 @@ final class DescriptorDecompiler {
             services.add(service(service));
         }
         String scope = file.getPackage().isEmpty() ? "" : "." + name(file.getPackage());
-        return new ProtoFileElement(
-                NOWHERE,
+        Members members = new Members(scope, file.getMessageTypeList(), false);
+        List<ExtendElement> extensions = extensions(file.getExtensionList(), members);
+        return new ProtoTree(
                 scope.isEmpty() ? null : file.getPackage(),
                 syntax,
                 plain,
                 exported,
                 weak,
-                types(scope, file.getMessageTypeList(), file.getEnumTypeList()),
+                types(scope, members.declaredTypes(), file.getEnumTypeList()),
                 services,
-                extensions(file.getExtensionList()),
+                extensions,
                 options.decompile(file.getOptions()));
     }
 
@@ -110,7 +106,7 @@ final class DescriptorDecompiler {
             throws SchemaException {
         List<TypeElement> types = new ArrayList<>();
         for (DescriptorProto message : messages) {
-            types.add(message(scope + "." + name(message.getName()), message));
+            types.add(message(scope + "." + name(message.getName()), message, normalize));
         }
         for (EnumDescriptorProto type : enums) {
             types.add(enumeration(type));
@@ -118,8 +114,9 @@ final class DescriptorDecompiler {
         return types;
     }
 
-    private MessageElement message(String fullName, DescriptorProto message) throws SchemaException {
-        Members members = new Members(fullName, message, normalize);
+    private MessageElement message(String fullName, DescriptorProto message, boolean inlineMaps)
+            throws SchemaException {
+        Members members = new Members(fullName, message.getNestedTypeList(), inlineMaps);
         List<FieldDescriptorProto> plain = new ArrayList<>();
         Map<Integer, List<FieldDescriptorProto>> byOneof = normalize ? new LinkedHashMap<>() : new TreeMap<>();
         for (FieldDescriptorProto field : message.getFieldList()) {
@@ -133,53 +130,45 @@ final class DescriptorDecompiler {
             }
         }
         List<FieldElement> fields = members.fields(plain);
-        List<GroupElement> groups = members.groups(plain);
+        List<ExtendElement> extensions = extensions(message.getExtensionList(), members);
         List<OneOfElement> oneofs = new ArrayList<>();
         for (Map.Entry<Integer, List<FieldDescriptorProto>> entry : byOneof.entrySet()) {
             OneofDescriptorProto oneof = message.getOneofDecl(entry.getKey());
             oneofs.add(new OneOfElement(
-                    name(oneof.getName()),
-                    "",
-                    members.fields(entry.getValue()),
-                    members.groups(entry.getValue()),
-                    options.decompile(oneof.getOptions()),
-                    NOWHERE));
+                    name(oneof.getName()), members.fields(entry.getValue()), options.decompile(oneof.getOptions())));
         }
         List<ExtensionsElement> ranges = new ArrayList<>();
         for (DescriptorProto.ExtensionRange range : message.getExtensionRangeList()) {
             List<Object> numbers = List.of(numbers(range.getStart(), range.getEnd() - 1));
-            ranges.add(new ExtensionsElement(NOWHERE, "", numbers, options.decompile(range.getOptions())));
+            ranges.add(new ExtensionsElement(numbers, options.decompile(range.getOptions())));
         }
         Stream<Object> reserved =
                 message.getReservedRangeList().stream().map(range -> numbers(range.getStart(), range.getEnd() - 1));
         return new MessageElement(
-                NOWHERE,
                 message.getName(),
-                "",
                 types(fullName, members.declaredTypes(), message.getEnumTypeList()),
                 options.decompile(message.getOptions()),
                 reserved(reserved, message.getReservedNameList()),
                 fields,
                 oneofs,
                 ranges,
-                groups,
-                extensions(message.getExtensionList()));
+                extensions);
     }
 
-    /** The fields and groups of one message; knows which nested messages the text implies, and does not declare. */
+    /** The fields and groups of one scope; knows which nested messages the text implies, and does not declare. */
     private final class Members {
         private final Map<String, DescriptorProto> nested = new LinkedHashMap<>();
         private final Set<String> implied = new HashSet<>();
         private final String scope;
         private final boolean inlineMaps;
 
-        Members(String scope, DescriptorProto message, boolean inlineMaps) throws SchemaException {
-            Symbols.checkLength(scope.substring(1));
+        Members(String scope, List<DescriptorProto> types, boolean inlineMaps) throws SchemaException {
+            Symbols.checkLength(scope.isEmpty() ? scope : scope.substring(1));
             this.scope = scope;
             this.inlineMaps = inlineMaps;
-            for (DescriptorProto type : message.getNestedTypeList()) {
+            for (DescriptorProto type : types) {
                 if (nested.put(scope + "." + type.getName(), type) != null) {
-                    throw new SchemaException(scope.substring(1) + "." + type.getName() + " is defined twice");
+                    throw new SchemaException((scope + "." + type.getName()).substring(1) + " is defined twice");
                 }
             }
         }
@@ -198,30 +187,17 @@ final class DescriptorDecompiler {
                 if (inlineMaps && entry != null && isMap(field, entry)) {
                     implied.add(field.getTypeName());
                     String type = "map<" + type(entry.getField(0)) + ", " + type(entry.getField(1)) + ">";
-                    elements.add(field(field, null, type));
+                    elements.add(field(field, null, type, null));
                 } else if (field.getType() != FieldDescriptorProto.Type.TYPE_GROUP) {
-                    elements.add(field(field, label(field), type(field)));
+                    elements.add(field(field, label(field), type(field), null));
+                } else if (entry != null && implied.add(field.getTypeName())) {
+                    elements.add(field(field, label(field), "group", message(field.getTypeName(), entry, true)));
+                } else {
+                    throw new SchemaException((scope + "." + field.getName()).substring(1)
+                            + ": a group is supported only with a type of its own in the same scope");
                 }
             }
             return elements;
-        }
-
-        List<GroupElement> groups(List<FieldDescriptorProto> fields) throws SchemaException {
-            List<GroupElement> groups = new ArrayList<>();
-            for (FieldDescriptorProto field : fields) {
-                if (field.getType() != FieldDescriptorProto.Type.TYPE_GROUP) {
-                    continue;
-                }
-                DescriptorProto type = nested.get(field.getTypeName());
-                if (type == null || !implied.add(field.getTypeName()) || !hasOnlyFields(type)) {
-                    throw new SchemaException(scope.substring(1) + "." + field.getName()
-                            + ": a group is supported only with plain fields in it");
-                }
-                List<FieldElement> members = new Members(field.getTypeName(), type, true).fields(type.getFieldList());
-                groups.add(
-                        new GroupElement(label(field), NOWHERE, name(type.getName()), field.getNumber(), "", members));
-            }
-            return groups;
         }
     }
 
@@ -231,20 +207,9 @@ final class DescriptorDecompiler {
                 && entry.getFieldCount() == 2;
     }
 
-    /** Wire's grammar has nothing else in a group. */
-    private static boolean hasOnlyFields(DescriptorProto group) {
-        return group.getNestedTypeList().stream()
-                        .allMatch(type -> type.getOptions().getMapEntry())
-                && group.toBuilder()
-                                .clearName()
-                                .clearField()
-                                .clearNestedType()
-                                .build()
-                                .getSerializedSize()
-                        == 0;
-    }
-
-    private FieldElement field(FieldDescriptorProto field, @Nullable Label label, String type) throws SchemaException {
+    private FieldElement field(
+            FieldDescriptorProto field, @Nullable Label label, String type, @Nullable MessageElement group)
+            throws SchemaException {
         // The default and the JSON name are options in a text, and are sorted among the others.
         List<OptionElement> all = new ArrayList<>(options.decompile(field.getOptions()));
         if (field.hasDefaultValue() && !proto3) {
@@ -255,7 +220,14 @@ final class DescriptorDecompiler {
         }
         List<OptionElement> ordered = normalize ? Normalizer.options(all) : all;
         return new FieldElement(
-                NOWHERE, label, type, name(field.getName()), null, null, field.getNumber(), "", ordered);
+                label,
+                type,
+                name(group == null ? field.getName() : group.name()),
+                null,
+                null,
+                field.getNumber(),
+                ordered,
+                group);
     }
 
     private static String defaultValue(FieldDescriptorProto field) throws SchemaException {
@@ -265,7 +237,7 @@ final class DescriptorDecompiler {
                 case TYPE_STRING -> literal;
                 case TYPE_BYTES ->
                     Literals.format(FieldDescriptorProto.Type.TYPE_BYTES, TextFormat.unescapeBytes(literal));
-                // Wire reads no plus sign in an exponent.
+                // The canonical text has no plus sign in an exponent.
                 default -> literal.replace("+", "");
             };
         } catch (TextFormat.InvalidEscapeSequenceException e) {
@@ -286,21 +258,18 @@ final class DescriptorDecompiler {
         return field.getTypeName().isEmpty() ? Literals.typeName(field.getType()) : name(field.getTypeName());
     }
 
-    private List<ExtendElement> extensions(List<FieldDescriptorProto> fields) throws SchemaException {
+    private List<ExtendElement> extensions(List<FieldDescriptorProto> fields, Members members) throws SchemaException {
         Map<String, List<FieldElement>> byExtendee = new LinkedHashMap<>();
         for (FieldDescriptorProto field : fields) {
-            if (field.getType() == FieldDescriptorProto.Type.TYPE_GROUP) {
-                throw new SchemaException(field.getName() + ": a group as an extension is not supported");
-            }
             byExtendee
                     .computeIfAbsent(name(field.getExtendee()), _ -> new ArrayList<>())
-                    .add(field(field, label(field), type(field)));
+                    .addAll(members.fields(List.of(field)));
         }
         if (normalize) {
-            byExtendee.values().forEach(block -> block.sort(Comparator.comparingInt(FieldElement::getTag)));
+            byExtendee.values().forEach(block -> block.sort(Comparator.comparingInt(FieldElement::tag)));
         }
         return byExtendee.entrySet().stream()
-                .map(block -> new ExtendElement(NOWHERE, block.getKey(), "", block.getValue()))
+                .map(block -> new ExtendElement(block.getKey(), block.getValue()))
                 .toList();
     }
 
@@ -308,14 +277,12 @@ final class DescriptorDecompiler {
         List<EnumConstantElement> constants = new ArrayList<>();
         for (EnumValueDescriptorProto value : type.getValueList()) {
             constants.add(new EnumConstantElement(
-                    NOWHERE, name(value.getName()), value.getNumber(), "", options.decompile(value.getOptions())));
+                    name(value.getName()), value.getNumber(), options.decompile(value.getOptions())));
         }
         Stream<Object> reserved =
                 type.getReservedRangeList().stream().map(range -> numbers(range.getStart(), range.getEnd()));
         return new EnumElement(
-                NOWHERE,
                 name(type.getName()),
-                "",
                 options.decompile(type.getOptions()),
                 constants,
                 reserved(reserved, type.getReservedNameList()));
@@ -325,21 +292,19 @@ final class DescriptorDecompiler {
         List<RpcElement> rpcs = new ArrayList<>();
         for (MethodDescriptorProto method : service.getMethodList()) {
             rpcs.add(new RpcElement(
-                    NOWHERE,
                     name(method.getName()),
-                    "",
                     name(method.getInputType()),
                     name(method.getOutputType()),
                     method.getClientStreaming(),
                     method.getServerStreaming(),
                     options.decompile(method.getOptions())));
         }
-        return new ServiceElement(NOWHERE, name(service.getName()), "", rpcs, options.decompile(service.getOptions()));
+        return new ServiceElement(name(service.getName()), rpcs, options.decompile(service.getOptions()));
     }
 
     private static List<ReservedElement> reserved(Stream<Object> numbers, List<String> names) {
         return Stream.concat(numbers, names.stream())
-                .map(value -> new ReservedElement(NOWHERE, "", List.of(value)))
+                .map(value -> new ReservedElement(List.of(value)))
                 .toList();
     }
 

@@ -5,7 +5,6 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import com.squareup.wire.schema.internal.parser.ProtoFileElement;
 import io.barnabas.net.schema.format.SchemaException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,7 +19,10 @@ final class Linker {
     /** No .proto text is made of these characters alone, since each declaration has a semicolon or a brace. */
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/\\r\\n]++={0,2}");
 
-    record Linked(ProtoFileElement tree, Symbols.View types, FileDescriptor descriptor) {}
+    private static final Pattern JOINED_KEYWORD =
+            Pattern.compile("\\b(?:(?:optional|required|repeated|extend|stream)\\.|to-)");
+
+    record Linked(ProtoTree tree, Symbols.View types, FileDescriptor descriptor) {}
 
     private final Map<String, FileDescriptor> files = new HashMap<>();
     private final Symbols symbols = new Symbols();
@@ -35,9 +37,21 @@ final class Linker {
         String source = text.startsWith("\uFEFF") ? text.substring(1) : text;
         Linked linked = BASE64.matcher(source.strip()).matches()
                 ? linkDescriptor(name, source.strip())
-                : build(name, reader.parse(source));
+                : linkText(name, source);
         add(linked.descriptor());
         return linked;
+    }
+
+    /** In a stored schema, {@code stream.A} can be a type of the package {@code stream}, so protoc's reading comes second. */
+    private Linked linkText(String name, String text) throws SchemaException {
+        try {
+            return build(name, reader.parse(text, false));
+        } catch (SchemaException e) {
+            if (!JOINED_KEYWORD.matcher(text).find()) {
+                throw e;
+            }
+            return build(name, reader.parse(text, true));
+        }
     }
 
     /** Returns the texts of the file that was linked last. */
@@ -72,14 +86,14 @@ final class Linker {
         if (declaresExtensions(proto)) {
             // The file's options may be its own extensions, whose names a first pass has to find.
             symbols.addExtensions(
-                    build(name, new ProtoText().parse(text(proto))).descriptor());
+                    build(name, new ProtoText().parse(text(proto), false)).descriptor());
             try {
                 PayloadLimits.checkDescriptor(bytes, symbols.registry());
             } catch (IOException e) {
                 throw new SchemaException("An option of the descriptor cannot be read: " + e.getMessage(), e);
             }
         }
-        return build(name, reader.parse(text(proto)));
+        return build(name, reader.parse(text(proto), false));
     }
 
     private String text(FileDescriptorProto proto) throws SchemaException {
@@ -96,7 +110,7 @@ final class Linker {
                 || message.getNestedTypeList().stream().anyMatch(Linker::declaresExtensions);
     }
 
-    private Linked build(String name, ProtoFileElement tree) throws SchemaException {
+    private Linked build(String name, ProtoTree tree) throws SchemaException {
         List<FileDescriptor> imports = new ArrayList<>();
         for (String path : DescriptorCompiler.imports(tree)) {
             FileDescriptor file = files.get(path);
@@ -120,7 +134,7 @@ final class Linker {
         }
     }
 
-    private FileDescriptorProto compile(String name, ProtoFileElement tree, Symbols.View types, boolean keepUnknown)
+    private FileDescriptorProto compile(String name, ProtoTree tree, Symbols.View types, boolean keepUnknown)
             throws SchemaException {
         return new DescriptorCompiler(tree, types, new OptionCompiler(symbols, keepUnknown)).compile(name);
     }

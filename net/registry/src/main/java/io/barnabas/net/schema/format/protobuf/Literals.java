@@ -30,7 +30,7 @@ final class Literals {
             case TYPE_STRING -> literal;
             case TYPE_BYTES -> bytes(literal);
             case TYPE_BOOL ->
-                switch (literal) {
+                switch (integer(literal).map(BigInteger::toString).orElse(literal)) {
                     case "true", "True", "t", "1" -> true;
                     case "false", "False", "f", "0" -> false;
                     default -> null;
@@ -68,7 +68,7 @@ final class Literals {
                 .orElse(literal);
     }
 
-    /** Wire gives one character for each escaped byte. */
+    /** {@link Tokens#string} gives one character for each escaped byte. */
     static ByteString bytes(String literal) {
         boolean escaped = literal.chars().allMatch(c -> c <= 0xff);
         return ByteString.copyFrom(literal, escaped ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8);

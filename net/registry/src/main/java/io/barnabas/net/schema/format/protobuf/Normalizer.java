@@ -5,9 +5,9 @@ import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
 import com.google.protobuf.DescriptorProtos.EnumValueDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.squareup.wire.schema.internal.parser.OptionElement;
-import com.squareup.wire.schema.internal.parser.OptionElement.Kind;
-import com.squareup.wire.schema.internal.parser.OptionElement.OptionPrimitive;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.Kind;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OptionElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OptionPrimitive;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -82,22 +82,22 @@ final class Normalizer {
     }
 
     static OptionElement option(OptionElement option) {
-        Object value = switch (option.getKind()) {
-            case NUMBER -> Literals.normalizeNumber(option.getValue().toString());
+        Object value = switch (option.kind()) {
+            case NUMBER -> Literals.normalizeNumber(option.value().toString());
             case LIST ->
-                ((List<?>) option.getValue()).stream().map(Normalizer::value).toList();
-            default -> value(option.getValue());
+                ((List<?>) option.value()).stream().map(Normalizer::value).toList();
+            default -> value(option.value());
         };
-        return new OptionElement(option.getName(), option.getKind(), value, option.isParenthesized());
+        return new OptionElement(option.name(), option.kind(), value, option.isParenthesized());
     }
 
     private static Object value(Object value) {
         return switch (value) {
             case OptionElement inner -> option(inner);
             case OptionPrimitive number
-            when number.getKind() == Kind.NUMBER ->
+            when number.kind() == Kind.NUMBER ->
                 new OptionPrimitive(
-                        Kind.NUMBER, Literals.normalizeNumber(number.getValue().toString()));
+                        Kind.NUMBER, Literals.normalizeNumber(number.value().toString()));
             case List<?> list ->
                 list.size() == 1
                         ? value(list.getFirst())
@@ -114,7 +114,7 @@ final class Normalizer {
 
     /** The name of an undeclared option comes as its text, with parentheses and path. */
     private static String sortKey(OptionElement option) {
-        String name = option.getName();
+        String name = option.name();
         return name.startsWith("(") ? name.substring(1, name.indexOf(')')) : name;
     }
 

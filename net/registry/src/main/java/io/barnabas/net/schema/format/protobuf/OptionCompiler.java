@@ -1,5 +1,6 @@
 package io.barnabas.net.schema.format.protobuf;
 
+import com.google.protobuf.Any;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -7,10 +8,11 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.squareup.wire.schema.internal.parser.OptionElement;
-import com.squareup.wire.schema.internal.parser.OptionElement.OptionPrimitive;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OptionElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OptionPrimitive;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +32,22 @@ final class OptionCompiler {
     private final Symbols symbols;
     private final boolean keepUnknown;
     private long cost;
+    private boolean takesOtherKeys;
 
     /** With {@code keepUnknown}, an undeclared option becomes an {@code uninterpreted_option} that holds its normalized text. */
     OptionCompiler(Symbols symbols, boolean keepUnknown) {
         this.symbols = symbols;
         this.keepUnknown = keepUnknown;
+    }
+
+    /** Sets options of a message. For protoc, the message's own extensions do not hide those of the scope around it. */
+    void apply(Message.Builder declaration, List<OptionElement> options, String message, String outer)
+            throws SchemaException {
+        try {
+            apply(declaration, options, message);
+        } catch (SchemaException misfit) {
+            apply(declaration, options, outer);
+        }
     }
 
     /** Sets the field {@code options} of any part of a descriptor. */
@@ -52,6 +65,8 @@ final class OptionCompiler {
                 set(values, key, value, scope, OptionPrinter.name(option));
             } else if (keepUnknown) {
                 values.addRepeatedField(type.findFieldByName("uninterpreted_option"), uninterpreted(option));
+            } else {
+                setWithOtherKeys(values, key, value, scope);
             }
         }
         try {
@@ -60,6 +75,26 @@ final class OptionCompiler {
                     slot, typed.mergeFrom(values.buildPartial().toByteString()).buildPartial());
         } catch (InvalidProtocolBufferException e) {
             throw new SchemaException("An option cannot be stored: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Sets an option with the further keys of {@link #otherField} and {@link #packedType}. Stored schemas have such options as
+     * undeclared ones, so they keep that normalized text, and are left out if a value does not fit.
+     */
+    private void setWithOtherKeys(Message.Builder values, String key, Object value, String scope)
+            throws SchemaException {
+        takesOtherKeys = true;
+        try {
+            if (isDeclared(values.getDescriptorForType(), key, value, scope)) {
+                set(DynamicMessage.newBuilder(values.getDescriptorForType()), key, value, scope, key);
+                set(values, key, value, scope, key);
+            }
+        } catch (SchemaException misfit) {
+            // An exceeded limit is still an error.
+            spend(0);
+        } finally {
+            takesOtherKeys = false;
         }
     }
 
@@ -80,40 +115,64 @@ final class OptionCompiler {
 
     /** The name as it stands in an aggregate, where an extension has brackets. */
     private static String key(OptionElement option) {
-        return option.isParenthesized() ? "[" + option.getName() + "]" : option.getName();
+        return option.isParenthesized() ? "[" + option.name() + "]" : option.name();
     }
 
     /** The value as it stands in an aggregate: {@code (a).b = 1} is {@code (a) = {b: 1}}. */
     private static Object value(OptionElement option) {
-        return switch (option.getKind()) {
+        return switch (option.kind()) {
             case OPTION -> {
-                OptionElement inner = (OptionElement) option.getValue();
+                OptionElement inner = (OptionElement) option.value();
                 yield Map.of(key(inner), value(inner));
             }
-            case BOOLEAN, NUMBER, ENUM -> new OptionPrimitive(option.getKind(), option.getValue());
-            case STRING, MAP, LIST -> option.getValue();
+            case BOOLEAN, NUMBER, ENUM -> new OptionPrimitive(option.kind(), option.value());
+            case STRING, MAP, LIST -> option.value();
         };
     }
 
     private @Nullable FieldDescriptor field(Descriptor type, String key, String scope) {
-        if (key.startsWith("[")) {
-            FieldDescriptor extension = symbols.extension(scope, key.substring(1, key.length() - 1));
-            return extension != null && extension.getContainingType().equals(type) ? extension : null;
+        if (key.equals("uninterpreted_option")) {
+            return null;
         }
-        return key.equals("uninterpreted_option") ? null : type.findFieldByName(key);
+        FieldDescriptor field = key.startsWith("[") ? extension(type, key, scope) : type.findFieldByName(key);
+        return field == null && takesOtherKeys ? otherField(type, key) : field;
+    }
+
+    private @Nullable FieldDescriptor extension(Descriptor type, String key, String scope) {
+        FieldDescriptor extension = symbols.extension(scope, key.substring(1, key.length() - 1));
+        return extension != null && extension.getContainingType().equals(type) ? extension : null;
+    }
+
+    /** Finds a group by the name of its type, or an extension by a name that is relative to the extended type. */
+    private @Nullable FieldDescriptor otherField(Descriptor type, String key) {
+        if (key.startsWith("[")) {
+            return extension(type, key, type.getFullName());
+        }
+        FieldDescriptor group = type.findFieldByName(key.toLowerCase(Locale.ROOT));
+        return group != null && group.getType() == FieldDescriptor.Type.GROUP ? group : null;
+    }
+
+    /** Returns the type that a key such as {@code [type.googleapis.com/a.B]} names in an {@code Any}. */
+    private @Nullable Descriptor packedType(Descriptor type, String key) {
+        return takesOtherKeys && type.equals(Any.getDescriptor()) && key.contains("/")
+                ? symbols.message(key.substring(key.lastIndexOf('/') + 1, key.length() - 1))
+                : null;
     }
 
     private boolean isDeclared(Descriptor type, String key, Object value, String scope) throws SchemaException {
         Symbols.checkLength(key);
         spend(key.startsWith("[") ? scope.length() : 0);
         FieldDescriptor field = field(type, key, scope);
-        if (field == null || field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
+        Descriptor inner = field != null && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                ? field.getMessageType()
+                : packedType(type, key);
+        if (inner == null) {
             return field != null;
         }
         for (Object item : items(value)) {
             if (item instanceof Map<?, ?> members) {
                 for (Map.Entry<?, ?> member : members.entrySet()) {
-                    if (!isDeclared(field.getMessageType(), (String) member.getKey(), member.getValue(), scope)) {
+                    if (!isDeclared(inner, (String) member.getKey(), member.getValue(), scope)) {
                         return false;
                     }
                 }
@@ -124,7 +183,19 @@ final class OptionCompiler {
 
     private void set(Message.Builder message, String key, Object value, String scope, String option)
             throws SchemaException {
-        FieldDescriptor field = Objects.requireNonNull(field(message.getDescriptorForType(), key, scope));
+        Descriptor type = message.getDescriptorForType();
+        Descriptor packed = packedType(type, key);
+        if (packed != null) {
+            if (!(value instanceof Map<?, ?> members)) {
+                throw new SchemaException("The option " + option + ": " + key + " needs a message");
+            }
+            Message.Builder inner = DynamicMessage.newBuilder(packed);
+            setAll(inner, members, scope, option);
+            message.setField(type.findFieldByName("type_url"), key.substring(1, key.length() - 1));
+            message.setField(type.findFieldByName("value"), inner.buildPartial().toByteString());
+            return;
+        }
+        FieldDescriptor field = Objects.requireNonNull(field(type, key, scope));
         for (Object item : items(value)) {
             if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
                 Object scalar = scalar(field, item);
@@ -136,18 +207,23 @@ final class OptionCompiler {
                     message.setField(field, scalar);
                 }
             } else if (item instanceof Map<?, ?> members) {
-                spend((long) MESSAGE_COST + field.getMessageType().getFields().size());
                 Message.Builder inner =
                         field.isRepeated() ? message.newBuilderForField(field) : message.getFieldBuilder(field);
-                for (Map.Entry<?, ?> member : members.entrySet()) {
-                    set(inner, (String) member.getKey(), member.getValue(), scope, option);
-                }
+                setAll(inner, members, scope, option);
                 if (field.isRepeated()) {
                     message.addRepeatedField(field, inner.buildPartial());
                 }
             } else {
                 throw misfit(field, option);
             }
+        }
+    }
+
+    private void setAll(Message.Builder message, Map<?, ?> members, String scope, String option)
+            throws SchemaException {
+        spend((long) MESSAGE_COST + message.getDescriptorForType().getFields().size());
+        for (Map.Entry<?, ?> member : members.entrySet()) {
+            set(message, (String) member.getKey(), member.getValue(), scope, option);
         }
     }
 
@@ -159,16 +235,19 @@ final class OptionCompiler {
         if (!(value instanceof OptionPrimitive primitive)) {
             return null;
         }
-        String literal = primitive.getValue().toString();
+        String literal = primitive.value().toString();
         if (type != FieldDescriptorProto.Type.TYPE_ENUM) {
             return Literals.parse(type, literal);
         }
-        return Literals.parse(FieldDescriptorProto.Type.TYPE_INT32, literal) instanceof Integer number
+        if (!(Literals.parse(FieldDescriptorProto.Type.TYPE_INT32, literal) instanceof Integer number)) {
+            return field.getEnumType().findValueByName(literal);
+        }
+        return field.legacyEnumFieldTreatedAsClosed()
                 ? field.getEnumType().findValueByNumber(number)
-                : field.getEnumType().findValueByName(literal);
+                : field.getEnumType().findValueByNumberCreatingIfUnknown(number);
     }
 
-    private static List<?> items(Object value) {
+    static List<?> items(Object value) {
         return value instanceof List<?> list ? list : List.of(value);
     }
 

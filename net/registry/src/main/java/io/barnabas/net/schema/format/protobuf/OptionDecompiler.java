@@ -8,10 +8,10 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.ExtensionRegistry;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.squareup.wire.schema.internal.parser.OptionElement;
-import com.squareup.wire.schema.internal.parser.OptionElement.Kind;
-import com.squareup.wire.schema.internal.parser.OptionElement.OptionPrimitive;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.Kind;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OptionElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OptionPrimitive;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -70,7 +70,7 @@ final class OptionDecompiler {
     private static OptionElement element(FieldDescriptor field, Object value) {
         String name = field.isExtension() ? field.getFullName() : field.getName();
         return value instanceof OptionPrimitive primitive
-                ? new OptionElement(name, primitive.getKind(), primitive.getValue(), field.isExtension())
+                ? new OptionElement(name, primitive.kind(), primitive.value(), field.isExtension())
                 : new OptionElement(name, value instanceof Map ? Kind.MAP : Kind.STRING, value, field.isExtension());
     }
 
@@ -88,7 +88,13 @@ final class OptionDecompiler {
             case MESSAGE -> aggregate((Message) value, depth);
             case STRING, BYTE_STRING -> Literals.format(type, value);
             case BOOLEAN -> new OptionPrimitive(Kind.BOOLEAN, value.toString());
-            case ENUM -> new OptionPrimitive(Kind.ENUM, ((EnumValueDescriptor) value).getName());
+            case ENUM -> {
+                EnumValueDescriptor constant = (EnumValueDescriptor) value;
+                // An open enum can have a number without a name.
+                yield constant.getIndex() < 0
+                        ? new OptionPrimitive(Kind.NUMBER, Integer.toString(constant.getNumber()))
+                        : new OptionPrimitive(Kind.ENUM, constant.getName());
+            }
             case INT, LONG, FLOAT, DOUBLE -> new OptionPrimitive(Kind.NUMBER, Literals.format(type, value));
         };
     }

@@ -1,9 +1,9 @@
 package io.barnabas.net.schema.format.protobuf;
 
 import com.google.protobuf.TextFormat;
-import com.squareup.wire.schema.internal.parser.OptionElement;
-import com.squareup.wire.schema.internal.parser.OptionElement.Kind;
-import com.squareup.wire.schema.internal.parser.OptionElement.OptionPrimitive;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.Kind;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OptionElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OptionPrimitive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,17 +35,17 @@ final class OptionPrinter {
 
     /** Returns what stands before the equals sign. */
     static String name(OptionElement option) {
-        String name = option.isParenthesized() ? "(" + option.getName() + ")" : option.getName();
-        return option.getValue() instanceof OptionElement inner ? name + "." + name(inner) : name;
+        String name = option.isParenthesized() ? "(" + option.name() + ")" : option.name();
+        return option.value() instanceof OptionElement inner ? name + "." + name(inner) : name;
     }
 
     /** Returns what stands after the equals sign. */
     static String value(OptionElement option) {
-        return switch (option.getKind()) {
-            case OPTION -> value((OptionElement) option.getValue());
-            case BOOLEAN, NUMBER, ENUM -> option.getValue().toString();
-            case STRING, MAP -> item(option.getValue());
-            case LIST -> brackets((List<?>) option.getValue());
+        return switch (option.kind()) {
+            case OPTION -> value((OptionElement) option.value());
+            case BOOLEAN, NUMBER, ENUM -> option.value().toString();
+            case STRING, MAP -> item(option.value());
+            case LIST -> brackets((List<?>) option.value());
         };
     }
 
@@ -57,7 +57,7 @@ final class OptionPrinter {
     private static String item(Object value) {
         return switch (value) {
             case OptionElement option -> assignment(option);
-            case OptionPrimitive primitive -> primitive.getValue().toString();
+            case OptionPrimitive primitive -> primitive.value().toString();
             case List<?> list ->
                 "[\n" + lines(list.stream().map(OptionPrinter::item).toList()) + "]";
             case Map<?, ?> members -> {

@@ -1,25 +1,25 @@
 package io.barnabas.net.schema.format.protobuf;
 
-import com.squareup.wire.schema.Field.Label;
-import com.squareup.wire.schema.internal.parser.EnumElement;
-import com.squareup.wire.schema.internal.parser.ExtendElement;
-import com.squareup.wire.schema.internal.parser.ExtensionsElement;
-import com.squareup.wire.schema.internal.parser.FieldElement;
-import com.squareup.wire.schema.internal.parser.GroupElement;
-import com.squareup.wire.schema.internal.parser.MessageElement;
-import com.squareup.wire.schema.internal.parser.OneOfElement;
-import com.squareup.wire.schema.internal.parser.OptionElement;
-import com.squareup.wire.schema.internal.parser.ProtoFileElement;
-import com.squareup.wire.schema.internal.parser.ReservedElement;
-import com.squareup.wire.schema.internal.parser.RpcElement;
-import com.squareup.wire.schema.internal.parser.ServiceElement;
-import com.squareup.wire.schema.internal.parser.TypeElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.EnumConstantElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.EnumElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ExtendElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ExtensionsElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.FieldElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.IntRange;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.Label;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.MessageElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OneOfElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.OptionElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ReservedElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.RpcElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.ServiceElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.TypeElement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import kotlin.ranges.IntRange;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,30 +33,30 @@ final class ProtoPrinter {
         this.withExtensions = withExtensions;
     }
 
-    static String print(ProtoFileElement file) {
+    static String print(ProtoTree file) {
         return new ProtoPrinter(true).file(file);
     }
 
     /** Prints without extensions, their ranges, and custom options other than Confluent's. */
-    static String printWithoutExtensions(ProtoFileElement file) {
+    static String printWithoutExtensions(ProtoTree file) {
         return new ProtoPrinter(false).file(file);
     }
 
-    private String file(ProtoFileElement file) {
-        String syntax = file.getSyntax() == null ? "" : "syntax = \"" + file.getSyntax() + "\";\n";
-        String packageName = file.getPackageName() == null ? "" : "package " + file.getPackageName() + ";\n";
-        String imports = imports("", file.getImports())
-                + imports("public ", file.getPublicImports())
-                + imports("weak ", file.getWeakImports());
+    private String file(ProtoTree file) {
+        String syntax = file.syntax() == null ? "" : "syntax = \"" + file.syntax() + "\";\n";
+        String packageName = file.packageName() == null ? "" : "package " + file.packageName() + ";\n";
+        String imports = imports("", file.imports())
+                + imports("public ", file.publicImports())
+                + imports("weak ", file.weakImports());
         return syntax
                 + packageName
                 + sections(
                         0,
                         imports,
-                        options(file.getOptions()),
-                        types(file.getTypes()),
-                        extensions(file.getExtendDeclarations()),
-                        each(file.getServices(), this::service));
+                        options(file.options()),
+                        types(file.types()),
+                        extensions(file.extendDeclarations()),
+                        each(file.services(), this::service));
     }
 
     private static String imports(String modifier, List<String> paths) {
@@ -64,93 +64,111 @@ final class ProtoPrinter {
     }
 
     private String types(List<TypeElement> types) {
-        return each(types, type -> type instanceof MessageElement message ? message(message) : "")
+        return each(
+                        types,
+                        type -> type instanceof MessageElement message
+                                ? message("message " + message.name(), message)
+                                : "")
                 + each(types, type -> type instanceof EnumElement enumeration ? enumeration(enumeration) : "");
     }
 
-    private String message(MessageElement message) {
+    private String message(String head, MessageElement message) {
+        int highest = highestStart(
+                message.reserveds(), message.extensions().stream().flatMap(ranges -> ranges.values().stream()));
         return block(
-                "message " + message.getName(),
-                each(message.getReserveds(), ProtoPrinter::reserved),
-                options(message.getOptions()),
-                each(message.getFields(), this::field),
-                each(message.getOneOfs(), this::oneof),
-                each(message.getGroups(), this::group),
-                withExtensions ? each(message.getExtensions(), this::extensionRanges) : "",
-                extensions(message.getExtendDeclarations()),
-                types(message.getNestedTypes()));
+                head,
+                each(message.reserveds(), reserved -> reserved(reserved, highest)),
+                options(message.options()),
+                fields(message.fields(), false),
+                each(message.oneOfs(), this::oneof),
+                fields(message.fields(), true),
+                withExtensions ? each(message.extensions(), ranges -> extensionRanges(ranges, highest)) : "",
+                extensions(message.extendDeclarations()),
+                types(message.nestedTypes()));
     }
 
     private String enumeration(EnumElement type) {
+        int highest = highestStart(type.reserveds(), type.constants().stream().map(EnumConstantElement::tag));
         String constants = each(
-                type.getConstants(),
-                constant -> constant.getName() + " = " + constant.getTag() + ending(constant.getOptions()));
+                type.constants(), constant -> constant.name() + " = " + constant.tag() + ending(constant.options()));
         return block(
-                "enum " + type.getName(),
-                each(type.getReserveds(), ProtoPrinter::reserved) + options(type.getOptions()) + constants);
+                "enum " + type.name(),
+                each(type.reserveds(), reserved -> reserved(reserved, highest)) + options(type.options()) + constants);
     }
 
     private String field(FieldElement field) {
-        List<OptionElement> options = new ArrayList<>(field.getOptions());
-        if (field.getDefaultValue() != null) {
-            options.add(OptionPrinter.defaultValue(field.getType(), field.getDefaultValue()));
+        List<OptionElement> options = new ArrayList<>(field.options());
+        if (field.defaultValue() != null) {
+            options.add(OptionPrinter.defaultValue(field.type(), field.defaultValue()));
         }
-        if (field.getJsonName() != null) {
-            options.add(OptionPrinter.jsonName(field.getJsonName()));
+        if (field.jsonName() != null) {
+            options.add(OptionPrinter.jsonName(field.jsonName()));
         }
-        return label(field.getLabel()) + field.getType() + " " + field.getName() + " = " + field.getTag()
-                + ending(options);
+        String head = label(field.label()) + field.type() + " " + field.name() + " = " + field.tag();
+        MessageElement group = field.group();
+        return group == null ? head + ending(options) : message(head + inBrackets(options), group);
     }
 
     private String oneof(OneOfElement oneof) {
         return block(
-                "oneof " + oneof.getName(),
-                options(oneof.getOptions()),
-                each(oneof.getFields(), this::field),
-                each(oneof.getGroups(), this::group));
+                "oneof " + oneof.name(),
+                options(oneof.options()),
+                fields(oneof.fields(), false),
+                fields(oneof.fields(), true));
     }
 
-    private String group(GroupElement group) {
-        return block(
-                label(group.getLabel()) + "group " + group.getName() + " = " + group.getTag(),
-                each(group.getFields(), this::field));
+    private String fields(List<FieldElement> fields, boolean groups) {
+        return each(fields, field -> field.isGroup() == groups ? field(field) : "");
     }
 
     private String extensions(List<ExtendElement> blocks) {
         return withExtensions
-                ? each(blocks, block -> block("extend " + block.getName(), each(block.getFields(), this::field)))
+                ? each(blocks, block -> block("extend " + block.name(), each(block.fields(), this::field)))
                 : "";
     }
 
-    private String extensionRanges(ExtensionsElement ranges) {
-        return "extensions " + numbersAndNames(ranges.getValues()) + ending(ranges.getOptions());
+    private String extensionRanges(ExtensionsElement ranges, int highest) {
+        return "extensions " + numbersAndNames(ranges.values(), highest) + ending(ranges.options());
     }
 
-    private static String reserved(ReservedElement reserved) {
-        return "reserved " + numbersAndNames(reserved.getValues()) + ";\n";
+    private static String reserved(ReservedElement reserved, int highest) {
+        return "reserved " + numbersAndNames(reserved.values(), highest) + ";\n";
     }
 
-    private static String numbersAndNames(List<Object> values) {
+    /** Returns the highest number at which a range or a single value of a type begins. */
+    private static int highestStart(List<ReservedElement> reserved, Stream<?> others) {
+        return Stream.concat(reserved.stream().flatMap(one -> one.values().stream()), others)
+                .mapToInt(value ->
+                        value instanceof IntRange range ? range.first() : value instanceof Integer number ? number : 0)
+                .max()
+                .orElse(0);
+    }
+
+    /** Stored texts have "max" for every end from the highest field number on. That is valid only if nothing begins above it. */
+    private static boolean endsAtMax(IntRange range, int highest) {
+        return range.last() == IntRange.MAX
+                || (range.last() >= DeclarationRules.MAX_FIELD_NUMBER && highest <= DeclarationRules.MAX_FIELD_NUMBER);
+    }
+
+    private static String numbersAndNames(List<Object> values, int highest) {
         return values.stream()
                 .map(value -> switch (value) {
                     case String name -> Literals.quote(name);
-                    case IntRange range ->
-                        range.getFirst() + " to "
-                                + (range.getLast() < DeclarationRules.MAX_FIELD_NUMBER ? range.getLast() : "max");
+                    case IntRange range -> range.first() + " to " + (endsAtMax(range, highest) ? "max" : range.last());
                     default -> value.toString();
                 })
                 .collect(Collectors.joining(", "));
     }
 
     private String service(ServiceElement service) {
-        return block("service " + service.getName(), options(service.getOptions()), each(service.getRpcs(), this::rpc));
+        return block("service " + service.name(), options(service.options()), each(service.rpcs(), this::rpc));
     }
 
     private String rpc(RpcElement rpc) {
-        String options = options(rpc.getOptions());
-        return "rpc " + rpc.getName()
-                + " (" + (rpc.getRequestStreaming() ? "stream " : "") + rpc.getRequestType() + ")"
-                + " returns (" + (rpc.getResponseStreaming() ? "stream " : "") + rpc.getResponseType() + ")"
+        String options = options(rpc.options());
+        return "rpc " + rpc.name()
+                + " (" + (rpc.requestStreaming() ? "stream " : "") + rpc.requestType() + ")"
+                + " returns (" + (rpc.responseStreaming() ? "stream " : "") + rpc.responseType() + ")"
                 + (options.isEmpty() ? "" : " {" + sections(2, options) + "}") + ";\n";
     }
 
@@ -160,15 +178,19 @@ final class ProtoPrinter {
 
     /** Ends a declaration, with its options in brackets. */
     private String ending(List<OptionElement> options) {
+        return inBrackets(options) + ";\n";
+    }
+
+    private String inBrackets(List<OptionElement> options) {
         List<OptionElement> shown = shown(options);
-        return shown.isEmpty() ? ";\n" : " " + OptionPrinter.brackets(shown) + ";\n";
+        return shown.isEmpty() ? "" : " " + OptionPrinter.brackets(shown);
     }
 
     private List<OptionElement> shown(List<OptionElement> options) {
         return options.stream()
                 .filter(option -> withExtensions
                         || !option.isParenthesized()
-                        || option.getName().startsWith("confluent."))
+                        || option.name().startsWith("confluent."))
                 .toList();
     }
 

@@ -1,17 +1,13 @@
 package io.barnabas.net.schema.format.protobuf;
 
-import com.squareup.wire.schema.Location;
-import com.squareup.wire.schema.internal.parser.ProtoFileElement;
-import com.squareup.wire.schema.internal.parser.ProtoParser;
 import io.barnabas.net.schema.format.SchemaException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * The reader of .proto texts: checks the limits on size and depth, then lets Wire parse. Wire recurses without a limit and takes
- * quadratic time over comments, so it gets the text only after the check, and without them.
+ * The reader of .proto texts: checks the limits on size and depth, and removes comments. The parser recurses
+ * without a limit of its own, so it gets the text only after the check.
  *
  * <p>One instance reads a schema and its references, which share the limits.
  */
@@ -23,10 +19,6 @@ final class ProtoText {
     private static final int MAX_DEPTH = 64;
 
     private static final Pattern EDITION = Pattern.compile("\\s*+edition\\s*+=");
-
-    /** Wire would drop such a group without a word. */
-    private static final Pattern GROUP_IN_EXTEND =
-            Pattern.compile("\\bextend\\s++[\\w.]++\\s*+\\{[^{}]*\\bgroup\\s++\\w++\\s*+=\\s*+\\w++\\s*+\\{");
 
     private int length;
     private int declarations;
@@ -52,7 +44,8 @@ final class ProtoText {
         }
     }
 
-    ProtoFileElement parse(String text) throws SchemaException {
+    /** @param splitsKeywords see {@link Tokens} */
+    ProtoTree parse(String text, boolean splitsKeywords) throws SchemaException {
         checkLength(text);
         char[] chars = text.toCharArray();
         String structure = blankComments(chars);
@@ -60,14 +53,7 @@ final class ProtoText {
         if (EDITION.matcher(structure).lookingAt()) {
             throw editions();
         }
-        if (GROUP_IN_EXTEND.matcher(structure).find()) {
-            throw new SchemaException("A group as an extension is not supported");
-        }
-        try {
-            return ProtoParser.Companion.parse(Location.get("schema"), Spellings.forWire(new String(chars)));
-        } catch (IllegalStateException | IllegalArgumentException e) {
-            throw new SchemaException(Objects.requireNonNullElse(e.getMessage(), "Syntax error"), e);
-        }
+        return new DeclarationReader(new Tokens(new String(chars), splitsKeywords)).file();
     }
 
     /** Overwrites comments with spaces, so that lines and columns stay. Returns what is neither comment nor string. */
@@ -94,7 +80,7 @@ final class ProtoText {
     }
 
     /** Returns the position behind the string that begins at a quote. */
-    static int endOfString(String text, int start) {
+    private static int endOfString(String text, int start) {
         int at = start + 1;
         while (at < text.length() && text.charAt(at) != text.charAt(start)) {
             at += text.charAt(at) == '\\' ? 2 : 1;

@@ -5,12 +5,11 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.ExtensionRegistry;
-import com.squareup.wire.schema.internal.parser.EnumElement;
-import com.squareup.wire.schema.internal.parser.GroupElement;
-import com.squareup.wire.schema.internal.parser.MessageElement;
-import com.squareup.wire.schema.internal.parser.ProtoFileElement;
-import com.squareup.wire.schema.internal.parser.TypeElement;
 import io.barnabas.net.schema.format.SchemaException;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.EnumElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.FieldElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.MessageElement;
+import io.barnabas.net.schema.format.protobuf.ProtoTree.TypeElement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,6 +36,7 @@ final class Symbols {
 
     private final Map<String, List<Definition>> types = new HashMap<>();
     private final Map<String, FieldDescriptor> extensions = new HashMap<>();
+    private final Map<String, Descriptor> messages = new HashMap<>();
     private final ExtensionRegistry registry = ExtensionRegistry.newInstance();
 
     static String qualify(String scope, String name) {
@@ -64,6 +64,7 @@ final class Symbols {
         file.getEnumTypes().forEach(type -> define(type.getFullName(), true, file));
         for (Descriptor message : messages(file)) {
             define(message.getFullName(), false, file);
+            messages.put(message.getFullName(), message);
             message.getEnumTypes().forEach(type -> define(type.getFullName(), true, file));
         }
         addExtensions(file);
@@ -91,6 +92,11 @@ final class Symbols {
         return registry;
     }
 
+    @Nullable
+    Descriptor message(String fullName) {
+        return messages.get(fullName);
+    }
+
     /** Finds an extension, imported or not: schemas use Confluent's options without importing them. */
     @Nullable
     FieldDescriptor extension(String scope, String name) {
@@ -109,11 +115,11 @@ final class Symbols {
         }
     }
 
-    View view(ProtoFileElement file, List<FileDescriptor> imports) throws SchemaException {
+    View view(ProtoTree file, List<FileDescriptor> imports) throws SchemaException {
         View view = new View();
-        String scope = Objects.requireNonNullElse(file.getPackageName(), "");
+        String scope = Objects.requireNonNullElse(file.packageName(), "");
         checkLength(scope);
-        view.declare(scope, file.getTypes());
+        view.declare(scope, file.types(), file.extendDeclarations().stream().flatMap(block -> block.fields().stream()));
         Deque<FileDescriptor> pending = new ArrayDeque<>(imports);
         while (!pending.isEmpty()) {
             FileDescriptor next = pending.pop();
@@ -156,16 +162,14 @@ final class Symbols {
             return null;
         }
 
-        private void declare(String scope, List<TypeElement> declared) throws SchemaException {
-            for (TypeElement type : declared) {
-                String name = declare(scope, type.getName(), type instanceof EnumElement);
+        private void declare(String scope, List<TypeElement> declared, Stream<FieldElement> fields)
+                throws SchemaException {
+            List<TypeElement> all = new ArrayList<>(declared);
+            fields.map(FieldElement::group).filter(Objects::nonNull).forEach(all::add);
+            for (TypeElement type : all) {
+                String name = declare(scope, type.name(), type instanceof EnumElement);
                 if (type instanceof MessageElement message) {
-                    declare(name, message.getNestedTypes());
-                    List<GroupElement> groups = new ArrayList<>(message.getGroups());
-                    message.getOneOfs().forEach(oneof -> groups.addAll(oneof.getGroups()));
-                    for (GroupElement group : groups) {
-                        declare(name, group.getName(), false);
-                    }
+                    declare(name, message.nestedTypes(), message.allFields());
                 }
             }
         }

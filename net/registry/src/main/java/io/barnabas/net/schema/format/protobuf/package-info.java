@@ -7,7 +7,7 @@
  *                       ProtoPrinter   +----DescriptorDecompiler-------+-- (sorted by Normalizer, or sent by a client)
  * </pre>
  *
- * The syntax tree is Wire's, and keeps what the canonical text keeps: the order of declarations and names as they were written.
+ * The syntax tree keeps what the canonical text keeps: the order of declarations and names as they were written.
  * The descriptor is protobuf-java's, and has the meaning. {@code Linker} takes a file and its references through these steps.
  */
 @NullMarked

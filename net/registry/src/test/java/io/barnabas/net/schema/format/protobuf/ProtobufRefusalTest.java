@@ -73,7 +73,6 @@ class ProtobufRefusalTest {
             nonsense                                                          | neither .proto text nor a FileDescriptorProto
             message M { optional int32 a = 1 [default = 2147483648]; }        | M.a: the default 2147483648 is not a valid int32
             message M { extensions 5; } extend M { optional int32 a = 6; }    | does not declare 6 as an extension number
-            message M { extensions 5; } extend M { optional group G = 5 {} }  | A group as an extension is not supported
             """)
     void invalidFile(String text, String reason) {
         assertThatThrownBy(() -> parse(text))

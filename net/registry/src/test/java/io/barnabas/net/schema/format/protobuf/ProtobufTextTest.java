@@ -23,6 +23,7 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -304,6 +305,36 @@ class ProtobufTextTest {
                 .isEqualTo(DescriptorProtos.FileOptions.newBuilder()
                         .setJavaPackage("p")
                         .build());
+    }
+
+    /** protoc rejects these or reads them differently, but registered schemas keep their texts. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            package my_pkg.1x; reserved 1;                               | package my_pkg.1x;
+            import "./google//protobuf/any.proto";                       | import "google/protobuf/any.proto";
+            option a.b = c-d; option (x) = { [a].b: 1 (c): 2 };          | option a.b = c-d; option (x) = { [a]: { b: "1" }, c: 2 };
+            message (M) { optional int32 a = 08 [default = "5"]; }       | message M { optional int32 a = 8 [default = 5]; }
+            option a = "\\303\\251\\q";                                  | option a = "Ã©q";
+            enum E { A = 0; reserved 5 to 600000000; }                   | enum E { reserved 5 to max; A = 0; }
+            syntax = "proto3"; message optional { optional.B b = 1; message B {} } message B {} | { optional.B b = 1;
+            """)
+    void textsOfStoredSchemasStay(String written, String canonical) throws Exception {
+        assertThat(parse(written).text()).containsIgnoringWhitespaces(canonical);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "message M { map<int32, M> _1 = 1; }",
+                "extend google.protobuf.FieldOptions { int32 default = 5000; } message M { M m = 1 [(default) = 1]; }",
+                "extend google.protobuf.MessageOptions { int32 o = 5000; } message M { option (o) = 1;"
+                        + " extend google.protobuf.MessageOptions { string o = 5001; } }"
+            })
+    void rareNamesThatProtocAcceptsAreAccepted(String declarations) throws Exception {
+        String text = parse(proto3("import 'google/protobuf/descriptor.proto'; " + declarations))
+                .text();
+
+        assertThat(parse(text).text()).isEqualTo(text);
     }
 
     @Test
