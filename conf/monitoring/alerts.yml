@@ -102,6 +102,20 @@ groups:
         annotations:
           summary: "A topic rejects scheduled records"
           description: "The records are kept and retried. 'barnabas status' shows the topic, and 'barnabas delayed list' shows the reason."
+      - alert: FilesAreSetAside
+        expr: sum(barnabas_health_findings{kind="set_aside"}) > 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: A node keeps files that may hold the last copy of records
+          description: "They use disk space until you restore or delete them. See docs/operate/recover/set-aside-files.md."
+      - alert: DiskIsSlow
+        expr: sum(barnabas_health_findings{kind="disk_slow"}) > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: A slow disk can stall producers
+          description: "'barnabas status' shows the node and the directory."
       - alert: ShutOutNodeCameBack
         expr: sum(barnabas_health_findings{kind="shut_out_node"}) > 0
         labels: { severity: warning }
