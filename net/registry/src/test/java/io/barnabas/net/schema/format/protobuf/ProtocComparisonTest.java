@@ -14,7 +14,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
-import io.barnabas.net.testing.Seeds;
+import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
