@@ -3,6 +3,7 @@ package io.barnabas.cli.access;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Controls;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.cli.shared.Schedules;
 import io.barnabas.net.security.access.AclBindings;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -57,7 +58,7 @@ final class AclListCommand implements Runnable {
                     spec.commandLine().getOut(),
                     rules.stream().map(AclListCommand::row).toList());
             for (AclBinding rule : rules) {
-                AclBindings.validationErrorAsNew(rule)
+                AclBindings.validationErrorAsNew(rule, new Schedules(cluster, admin)::contains)
                         .ifPresent(reason -> spec.commandLine()
                                 .getErr()
                                 .println(Controls.shown("warning: " + Rules.show(rule) + ": " + reason)));

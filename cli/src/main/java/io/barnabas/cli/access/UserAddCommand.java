@@ -4,6 +4,7 @@ import io.barnabas.cli.secure.ClientSettings;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
+import io.barnabas.cli.shared.Schedules;
 import io.barnabas.net.node.data.DurableFile;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -91,11 +92,12 @@ final class UserAddCommand implements Runnable {
                         + "' already exists; use 'barnabas user passwd' to change the password, or 'barnabas"
                         + " acl add' to add ACLs");
             }
+            List<AclBinding> rules = rules();
+            rules.forEach(rule -> AclAddCommand.check(rule, new Schedules(cluster, admin), spec.commandLine()));
             // The password is saved first, so that no user is created whose password is lost.
             if (save != null) {
                 save(save, password);
             }
-            List<AclBinding> rules = rules();
             if (!rules.isEmpty()) {
                 cluster.get(admin.createAcls(rules).all());
             }

@@ -90,6 +90,11 @@ final class StateReader {
     static ClusterState forFile(Clients clients, Configuration file, boolean prunes) {
         StateReader reader = new StateReader(clients, Optional.of(file), prunes);
         reader.read(file.sections());
+        file.acls().stream()
+                .map(acl -> acl.pattern().name())
+                .distinct()
+                .filter(new Schedules(reader.cluster, reader.admin)::contains)
+                .forEach(reader.state.schedules()::add);
         if (reader.into.sections().contains(Section.NODES)
                 && reader.into.topics().isEmpty()) {
             // Only without topics do lower defaults lose nothing.

@@ -9,6 +9,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.internals.Topic;
 
 /** Finds the schedule topics of a cluster, by their settings: an ordinary topic may have such a name too. */
 public record Schedules(ClusterClient cluster, Admin admin) {
@@ -17,6 +18,10 @@ public record Schedules(ClusterClient cluster, Admin admin) {
     public Optional<String> targetOf(String topic) {
         return ScheduleNames.targetName(topic)
                 .filter(_ -> setting(topic, TopicConfigs.DELAY_SCHEDULE).orElse(false));
+    }
+
+    public boolean contains(String topic) {
+        return Topic.isValid(topic) && targetOf(topic).isPresent();
     }
 
     /** Whether a topic has {@code delay.enable}; empty when it is missing, or the user may not see its settings. */

@@ -201,6 +201,14 @@ class DelayedDeliveryTest {
                 .all()
                 .get();
         SECURE.succeed("acl add anna all topic:later.*");
+        Path acls = Files.writeString(
+                directory.resolve("acls.yaml"), "acls: {anna: [{resource: 'topic:later.mine', deny: write}]}\n");
+        for (String command :
+                List.of("acl add anna write later.mine --deny", "user add ben --write later.mine", "apply " + acls)) {
+            assertThat(SECURE.run(command).err()).contains("has the ACLs of topic 'mine'");
+        }
+        SECURE.succeed("acl add anna read later.ordinary");
+        assertThat(SECURE.run("acl add anna read later.a,b").err()).contains("only to schema subjects");
         SECURE.succeed("acl add anna describe theirs");
         SECURE.succeed("acl add anna write mine");
         Path login = Files.writeString(directory.resolve("anna.properties"), """

@@ -167,7 +167,7 @@ public final class TestCluster implements BeforeAllCallback {
     }
 
     /** Runs a command on this cluster; blanks separate its arguments. */
-    Run run(String line) {
+    public Run run(String line) {
         return Run.of(Stream.concat(Stream.of(line.split(" ")), Stream.of("--bootstrap-server", bootstrap()))
                 .toArray(String[]::new));
     }

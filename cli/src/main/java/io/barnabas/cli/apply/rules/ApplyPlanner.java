@@ -1,6 +1,7 @@
 package io.barnabas.cli.apply.rules;
 
 import io.barnabas.cli.access.Rules;
+import io.barnabas.net.security.access.AclBindings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +91,9 @@ public final class ApplyPlanner {
 
     private void planAcls() {
         for (AclBinding acl : missing(wanted.acls(), present.acls())) {
+            AclBindings.validationErrorAsNew(
+                            acl, topic -> cluster.schedules().contains(topic) || wanted.impliesSchedule(topic))
+                    .ifPresent(reason -> draft.refuse(AclEntries.resource(acl), AclEntries.shown(acl), reason));
             draft.add(new Change(
                     AclEntries.allows(acl) ? Stage.ALLOWING_ACLS : Stage.DENYING_ACLS,
                     AclEntries.resource(acl),

@@ -12,12 +12,14 @@ import java.util.TreeMap;
  *
  * @param configuration without internal topics, secrets, and the settings that belong to this one cluster
  * @param unevenTopics the topics whose partitions have different numbers of replicas; their layout has the highest
+ * @param schedules the schedule topics that the file's ACLs name
  * @param absent the sections that this cluster cannot have, each with the reason
  * @param unreadable the resources and sections that could not be read, each with the reason
  */
 public record ClusterState(
         Configuration configuration,
         Set<String> unevenTopics,
+        Set<String> schedules,
         Defaults defaults,
         RegistryState registry,
         SortedMap<Section, String> absent,
@@ -33,6 +35,7 @@ public record ClusterState(
     public static ClusterState empty() {
         return new ClusterState(
                 Configuration.empty(),
+                new HashSet<>(),
                 new HashSet<>(),
                 new Defaults(new HashMap<>(), new HashMap<>()),
                 RegistryState.empty(),

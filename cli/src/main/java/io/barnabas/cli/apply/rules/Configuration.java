@@ -1,5 +1,7 @@
 package io.barnabas.cli.apply.rules;
 
+import io.barnabas.net.config.ScheduleNames;
+import io.barnabas.net.config.TopicConfigs;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -59,6 +61,14 @@ public record Configuration(
         return settings.keySet().stream()
                 .filter(resource -> resource.section() == section)
                 .toList();
+    }
+
+    /** Whether this is the name of the schedule topic of a topic that has {@code delay.enable} here. */
+    boolean impliesSchedule(String topic) {
+        return ScheduleNames.targetName(topic)
+                .map(target -> settingsOf(Resource.topic(target)).get(TopicConfigs.DELAY_ENABLE.name()))
+                .filter(Boolean::parseBoolean)
+                .isPresent();
     }
 
     boolean isEmpty() {

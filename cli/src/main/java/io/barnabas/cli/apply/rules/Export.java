@@ -46,7 +46,7 @@ public record Export(Configuration configuration, String yaml, List<String> warn
     private static List<String> removeRulesThatNeverMatch(Configuration exported) {
         List<String> warnings = new ArrayList<>();
         for (AclBinding acl : List.copyOf(exported.acls())) {
-            AclBindings.validationErrorAsNew(acl).ifPresent(reason -> {
+            AclBindings.validationErrorAsNew(acl, exported::impliesSchedule).ifPresent(reason -> {
                 exported.acls().remove(acl);
                 warnings.add("the export omits '" + Rules.show(acl) + "', because " + reason);
             });

@@ -345,4 +345,22 @@ class ApplyPlannerTest {
                 .extracting(Change::resource)
                 .containsExactly(Resource.subject("old-value"));
     }
+
+    @Test
+    void anAclNeedsATopicOrSubjectThatItCanMatch() {
+        String file =
+                "topics: {a: {settings: {delay.enable: true}}}\nacls: {anna: [{resource: \"topic:%s\", deny: read}]}\n";
+        for (String name : List.of("later.a", "a\\rb", "a".repeat(1_001))) {
+            assertThat(new FakeCluster().plan(file.formatted(name), false).mistakes())
+                    .singleElement()
+                    .matches(mistake -> mistake.line() == 2 && mistake.message().contains("can never match"));
+        }
+        for (String name : List.of("later.b", "later.a*", "shop/money.proto")) {
+            FakeCluster.with(file.formatted(name));
+        }
+
+        Export export = Export.of(FakeCluster.parse(file.formatted("later.a")).configuration());
+        assertThat(export.yaml()).doesNotContain("later.a");
+        assertThat(export.warnings()).hasSize(1);
+    }
 }

@@ -41,7 +41,7 @@ final class AclCheckPage implements Page {
         }
         JsonNode change = visit.json();
         Access after = control.after(
-                        rules(change.path("add"), AclBindings::validationErrorAsNew),
+                        rules(change.path("add"), acl -> AclBindings.validationErrorAsNew(acl, control::isSchedule)),
                         rules(change.path("remove"), AclBindings::validationError))
                 .of(visit.principal(), visit.remote())
                 .quietly();

@@ -2,16 +2,19 @@ package io.barnabas.net.http;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.MessageJson;
 import io.barnabas.net.schema.format.value.Surrogates;
+import io.barnabas.net.security.access.AccessControl;
 import io.barnabas.net.security.access.AclBindings;
 import io.barnabas.net.security.quota.ClientQuotas;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -34,9 +37,11 @@ final class KafkaPage implements Page {
             ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.SHARE_FETCH, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
 
     private final Broker broker;
+    private final AccessControl control;
 
-    KafkaPage(Broker broker) {
+    KafkaPage(Broker broker, AccessControl control) {
         this.broker = broker;
+        this.control = control;
     }
 
     @Override
@@ -89,27 +94,30 @@ final class KafkaPage implements Page {
     }
 
     /** Reads a request; fields that the body leaves out have their defaults. */
-    private static ApiMessage read(ApiKeys key, short version, PageRequest visit) throws RefusedException {
+    private ApiMessage read(ApiKeys key, short version, PageRequest visit) throws RefusedException {
         Class<? extends ApiMessage> type = key.messageType.newRequest().getClass();
         ObjectNode object = visit.body().length == 0 ? JsonNodeFactory.instance.objectNode() : visit.json();
         Surrogates.validationError(object.toString()).ifPresent(reason -> {
             throw new IllegalArgumentException(reason);
         });
         ApiMessage request = MessageJson.read(type, MessageJson.complete(type, object, version), version);
-        ruleErrors(request).findFirst().ifPresent(reason -> {
+        // A user who may not add ACLs must not learn which topics exist.
+        Predicate<String> isSchedule = topic -> control.isSchedule(topic)
+                && control.of(visit.principal(), visit.remote()).quietly().allowsCluster(Operation.ALTER);
+        ruleErrors(request, isSchedule).findFirst().ifPresent(reason -> {
             throw new IllegalArgumentException(reason);
         });
         return request;
     }
 
     /** Returns why ACLs or quotas that the request's handler would add can never match. */
-    private static Stream<String> ruleErrors(ApiMessage request) {
+    private static Stream<String> ruleErrors(ApiMessage request, Predicate<String> isSchedule) {
         return switch (request) {
             case CreateAclsRequestData acls ->
                 acls.creations().stream()
                         .map(CreateAclsRequest::aclBinding)
                         .filter(acl -> AclBindings.validationError(acl).isEmpty())
-                        .flatMap(acl -> AclBindings.validationErrorAsNew(acl).stream());
+                        .flatMap(acl -> AclBindings.validationErrorAsNew(acl, isSchedule).stream());
             case AlterClientQuotasRequestData quotas ->
                 quotas.entries().stream()
                         .filter(entry -> entry.ops().stream().anyMatch(change -> !change.remove()))

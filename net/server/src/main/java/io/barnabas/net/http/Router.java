@@ -83,7 +83,7 @@ public final class Router implements Front {
                         Map.entry(VerdictPage.PATH, verdict),
                         Map.entry(VerdictPage.STATUS_PATH, verdict),
                         Map.entry(MetricsPage.PATH, new MetricsPage(metrics, control)),
-                        Map.entry(KafkaPage.PATH, new KafkaPage(broker)),
+                        Map.entry(KafkaPage.PATH, new KafkaPage(broker, control)),
                         Map.entry(History.PATH, history),
                         Map.entry(TopicsPage.PATH, new TopicsPage(broker, control, history)),
                         Map.entry(RegistryPage.PATH, registry),

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -32,6 +33,9 @@ class TypedValuesTest {
     @TempDir
     private Path directory;
 
+    private final AccessControl control = new AccessControl(
+            AccessControl.Settings.NONE, () -> null, _ -> Optional.empty(), topic -> topic.replace("later.", ""));
+
     private FakeBroker broker;
     private ServedBroker served;
     private Page records;
@@ -42,10 +46,7 @@ class TypedValuesTest {
         served = new ServedBroker(broker);
         broker.createTopic("orders", 2);
         records = new RecordsPage(
-                broker,
-                new AccessControl(AccessControl.Settings.NONE, () -> null),
-                DecompressionBudget.alone(),
-                new SchemaRegistry(broker, DecompressionBudget.alone()));
+                broker, control, DecompressionBudget.alone(), new SchemaRegistry(broker, DecompressionBudget.alone()));
     }
 
     @AfterEach
@@ -91,6 +92,10 @@ class TypedValuesTest {
         assertThat(ask(values, "/?time=1969-12-31T23:59:59.999", "")).isEqualTo("{\"value\":\"0\"}");
         assertThat(ask(values, "/?time=@1798376345161", "")).isEqualTo("{\"value\":\"1798376345161\"}");
         assertRefused(values, "/?setting=retention.ms&text=1M", "", "minutes or months");
+        assertRefused(values, "/?setting=retention.ms&text=604.000", "", "604.000");
+        assertRefused(new KafkaPage(broker, control), KafkaPage.PATH + "CREATE_TOPICS?version=7", """
+                {"topics": [{"name": "a", "numPartitions": 1, "replicationFactor": 1, "assignments": [],
+                  "configs": [{"name": "retention.ms", "value": 604.000}]}]}""", "string");
         assertRefused(values, "/?time=2026-02-30", "", "does not exist");
         assertRefused(values, "/?time=today&time=now", "", "twice");
         assertThat(ask(values, "/?quota=producer_byte_rate&text=1MB/s", "")).isEqualTo("{\"value\":\"1048576\"}");
@@ -134,7 +139,7 @@ class TypedValuesTest {
         assertRefused(records, "/", "{\"topic\":\"orders\",\"value\":\"a\",\"headers\":[\"h\"]}", "headers");
         assertThat(ask(records, "/?topic=orders", "")).doesNotContain("offset");
 
-        Page kafka = new KafkaPage(broker);
+        Page kafka = new KafkaPage(broker, control);
         assertRefused(kafka, KafkaPage.PATH + "METADATA?version=65537", "{}", "not a whole number");
         assertRefused(kafka, KafkaPage.PATH + "METADATA?node=4294967297", "{}", "not a whole number");
         assertRefused(
@@ -145,11 +150,23 @@ class TypedValuesTest {
     void usersAndRulesAreCheckedAsInCommands() throws Exception {
         assertThat(ask(new ValuesPage(), "/?user=User:anna", "")).isEqualTo("{\"value\":\"anna\"}");
         assertRefused(new ValuesPage(), "/?user=Group:ops", "", "refers to a group");
-        assertRefused(new KafkaPage(broker), KafkaPage.PATH + "CREATE_ACLS?version=3", """
+        assertRefused(new KafkaPage(broker, control), KafkaPage.PATH + "CREATE_ACLS?version=3", """
                 {"creations": [{"resourceType": 2, "resourceName": "a", "resourcePatternType": 3,
                   "principal": "User:anna", "host": "localhost", "operation": 3, "permissionType": 2}]}""", "can never match");
-        assertRefused(new KafkaPage(broker), KafkaPage.PATH + "ALTER_CLIENT_QUOTAS?version=1", """
+        assertRefused(
+                new KafkaPage(broker, control),
+                KafkaPage.PATH + "ALTER_CLIENT_QUOTAS?version=1",
+                """
                 {"entries": [{"entity": [{"entityType": "ip", "entityName": "localhost"}],
-                  "ops": [{"key": "connection_creation_rate", "value": 1, "remove": false}]}]}""", "can never match");
+                  "ops": [{"key": "connection_creation_rate", "value": 1, "remove": false}]}]}""",
+                "can never match");
+    }
+
+    @Test
+    void anAclOnAScheduleTopicIsRejected() {
+        assertRefused(
+                new KafkaPage(broker, control), KafkaPage.PATH + "CREATE_ACLS?version=3", """
+                {"creations": [{"resourceType": 2, "resourceName": "later.a", "resourcePatternType": 3,
+                  "principal": "User:anna", "host": "*", "operation": 3, "permissionType": 2}]}""", "is a schedule topic");
     }
 }

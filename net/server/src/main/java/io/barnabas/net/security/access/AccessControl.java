@@ -72,6 +72,11 @@ public final class AccessControl {
                 : new Ruled(rules.get(), caller(principal, remote.getAddress()), remote, true);
     }
 
+    /** Whether a topic has no rules of its own, because those of its target hold. */
+    public boolean isSchedule(String topic) {
+        return !governing.apply(topic).equals(topic);
+    }
+
     /** Returns the access control as it would be after a change of the rules. */
     public AccessControl after(List<AccessRule> added, List<AccessRule> removed) {
         return new AccessControl(settings, () -> rules.get().with(added, removed), originals, governing);

@@ -4,9 +4,11 @@ import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.net.text.HostText;
 import io.barnabas.net.text.PrincipalText;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -16,6 +18,9 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** Converts access rules to and from the ACL bindings of Kafka's clients. */
 public final class AclBindings {
+
+    /** The length of the longest schema subject. Names of topics are shorter. */
+    private static final int MAX_NAME_CHARS = 1_000;
 
     private AclBindings() {}
 
@@ -75,8 +80,15 @@ public final class AclBindings {
      * such an ACL. The Kafka protocol accepts a valid one, as Kafka does, so that Kafka's tools, links and restores keep working.
      */
     public static Optional<String> validationErrorAsNew(AclBinding binding) {
+        return validationErrorAsNew(binding, _ -> false);
+    }
+
+    /** Also rejects an ACL on a schedule topic. Its name does not identify one: an ordinary topic may have it too. */
+    public static Optional<String> validationErrorAsNew(AclBinding binding, Predicate<String> isSchedule) {
         return validationError(binding)
-                .or(() -> mismatch(toRule(binding)).map(reason -> "the ACL can never match: " + reason));
+                .or(() -> mismatch(toRule(binding))
+                        .or(() -> topicMismatch(toRule(binding).pattern(), isSchedule))
+                        .map(reason -> "the ACL can never match: " + reason));
     }
 
     private static Optional<String> mismatch(AccessRule rule) {
@@ -96,5 +108,20 @@ public final class AclBindings {
                     "a " + kind + " has no operation " + operation + "; expected one of " + kind.operations());
         }
         return rule.host().equals(AccessRule.ANY) ? Optional.empty() : HostText.addressOrNetworkError(rule.host());
+    }
+
+    private static Optional<String> topicMismatch(ResourcePattern pattern, Predicate<String> isSchedule) {
+        if (pattern.kind() != ResourceKind.TOPIC) {
+            return Optional.empty();
+        }
+        String name = pattern.name();
+        // The ACLs of topics also govern schema subjects, whose names may have any other character.
+        if (name.length() > MAX_NAME_CHARS || name.chars().anyMatch(Character::isISOControl)) {
+            return Optional.of("no topic or schema subject has a control character, or more than " + MAX_NAME_CHARS
+                    + " characters");
+        }
+        return ScheduleTopics.targetName(name)
+                .filter(_ -> !pattern.prefixed() && isSchedule.test(name))
+                .map(target -> "'" + name + "' is a schedule topic, which has the ACLs of topic '" + target + "'");
     }
 }
