@@ -283,6 +283,14 @@ async function replaced({ page, visit, see, button, refused, dialog }) {
   await remove()
 }
 
+async function nanoseconds({ page, visit, see }) {
+  await barnabas(['topic', 'create', 'nanos', '--config', 'message.timestamp.after.max.ms=9223372036854775807'])
+  await barnabas(['produce', 'nanos', '--records'], '{"value":"ordinary"}\n{"value":"far","timestamp":1798376345161000000}\n')
+  await visit('topics/nanos/records')
+  await see('ordinary', page.locator('.record'))
+  await see('1798376345161000000', page.locator('.record'))
+}
+
 inBrowser('topics', async open => {
   const [ids, tab] = await Promise.all([prepare(), open()])
   await Promise.all([sending(tab, ids), writeAndRead()])
@@ -290,5 +298,6 @@ inBrowser('topics', async open => {
   await settings(tab)
   await managing(tab)
   await replaced(tab)
-  await post('api/v1/kafka/DELETE_TOPICS', { timeoutMs: 30000, topics: ['typed', 'proto', 'checked'].map(name => ({ name })) })
+  await nanoseconds(tab)
+  await post('api/v1/kafka/DELETE_TOPICS', { timeoutMs: 30000, topics: ['typed', 'proto', 'checked', 'nanos'].map(name => ({ name })) })
 })
