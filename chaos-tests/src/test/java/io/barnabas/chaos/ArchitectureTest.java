@@ -129,7 +129,7 @@ class ArchitectureTest {
             AbortedTransactions CleanShutdown CleanedOffset DeferredFiles DirectSegmentFiles
             FilterFile IndexReader IndexStore JournalFiles LogDirectory LogFilters LogSalvage
             PlaceScan ProducerSnapshot Replacement ReplicaCopy ReserveFile ScratchSegment Segment
-            SegmentFile SegmentList SegmentRecovery SegmentSwap SwapRecovery
+            SegmentFile SegmentList SegmentRecovery SegmentSwap SwapRecovery TruncatedRecords
             """.strip().split("\\s+"));
 
     @ArchTest

@@ -13,6 +13,8 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.RemovedRecords;
+import io.barnabas.net.testing.Seeds;
 import io.barnabas.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,6 +101,29 @@ class ErasureRuleTest {
         SetAsideLog log = log(generation());
         image = image.withPartition(TOPIC, partition().truncatedTo(0, ++index));
         assertThat(reason(log, NODES)).contains(Reason.REVERSED);
+    }
+
+    @Test
+    void truncatedRecordsAreErasedOnlyWhenThatTruncationWasMirroredBack() {
+        SetAsideLog log = new SetAsideLog(Path.of("files"), PARTITION, "orders", 0, 20, NOW_MS, Reason.REVERSED, 1);
+        apply(new MetadataCommand.DeleteTopic(TOPIC));
+        image = image.withDeletedTopics(image.deletedTopics().with(RemovedRecords.truncationId(TOPIC, 30)));
+        assertThat(reason(log, NODES)).contains(Reason.REVERSED);
+
+        image = image.withDeletedTopics(image.deletedTopics().with(RemovedRecords.truncationId(TOPIC, 20)));
+        assertThat(reason(log, NODES)).isEmpty();
+    }
+
+    @Test
+    void atLevel8AReplacedTopicWithoutForkOffsetsWasNotDeleted() {
+        SetAsideLog log = log(generation());
+        image = image.withFeatureLevel(8).withoutTopic(image.topic(TOPIC).orElseThrow());
+        apply(new MetadataCommand.CreateTopic(
+                RemovedRecords.replacementId(TOPIC, new UUID(1, 2)), "orders", 1, 1, List.of(), Map.of()));
+
+        assertThat(ErasureRule.isDeleted(image, PARTITION, Optional.of("orders")))
+                .isFalse();
+        assertThat(reason(log, NODES)).contains(Reason.REPLACED);
     }
 
     @Test
