@@ -14,7 +14,6 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RemovedRecords;
-import io.barnabas.net.testing.Seeds;
 import io.barnabas.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
