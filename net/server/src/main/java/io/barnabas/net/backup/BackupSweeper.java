@@ -53,6 +53,7 @@ final class BackupSweeper {
     private final Set<String> sole = new HashSet<>();
 
     private long listedAllMs;
+    private volatile List<String> kept = List.of();
 
     /** The source of images that are not stale. */
     interface Barrier {
@@ -87,7 +88,12 @@ final class BackupSweeper {
         unused.removeAll(used(image));
         Set<BackupName> pinned = new HashSet<>();
         Set<String> pending = new HashSet<>();
-        for (Map.Entry<String, Marker> marked : markers(unused, backups, image).entrySet()) {
+        Map<String, Marker> markers = markers(unused, backups, image);
+        kept = markers.entrySet().stream()
+                .filter(marked -> marked.getValue().noticedMs() == KEPT)
+                .map(Map.Entry::getKey)
+                .toList();
+        for (Map.Entry<String, Marker> marked : markers.entrySet()) {
             if (!purge(marked.getKey(), marked.getValue(), image)) {
                 pending.add(markerOf(marked.getKey()));
                 BackupName.parse(marked.getValue().lastBackup()).ifPresent(pinned::add);
@@ -108,6 +114,13 @@ final class BackupSweeper {
         if (!obsolete.isEmpty()) {
             objects.delete(obsolete);
         }
+    }
+
+    /** Returns the unused directories that the last sweep found, and whose records have not been given up since. */
+    List<String> kept(MetadataImage image) {
+        return kept.stream()
+                .filter(path -> !PurgeRule.isGivenUp(image, Directory.parse(path)))
+                .toList();
     }
 
     static long retentionMs(MetadataImage image) {

@@ -118,8 +118,8 @@ public final class MetadataBackups implements AutoCloseable {
                             .or(() -> Optional.of(new Tenure(status.term(), objects)));
         });
         tenure = current.orElse(null);
-        storage.report(
-                current.map(now -> new BackupStatus(now.writtenMs, now.writeFailure.or(() -> now.sweepFailure))));
+        storage.report(current.map(now -> new BackupStatus(
+                now.writtenMs, now.writeFailure.or(() -> now.sweepFailure), now.sweeper.kept(quorum.image()))));
         return current;
     }
 

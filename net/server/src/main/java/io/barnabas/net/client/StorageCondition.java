@@ -2,6 +2,7 @@ package io.barnabas.net.client;
 
 import java.nio.LongBuffer;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
  *   tag 10001   cached bytes, then requests, failures and bytes of each {@link Method} (8 each, big-endian)
  *   tag 10002   time of the last metadata backup in milliseconds since 1970, 0 for none (8)
  *   tag 10003   why the last metadata backup failed, UTF-8
+ *   tag 10004   the first unused directories that are kept, a line for each, UTF-8
  * </pre>
  *
  * @param requests the totals since the node started, or since the URL was set
@@ -30,6 +32,7 @@ public record StorageCondition(String url, Map<Method, Requests> requests, long 
     private static final int NUMBERS_TAG = 10_001;
     private static final int BACKUP_TAG = 10_002;
     private static final int BACKUP_FAILURE_TAG = 10_003;
+    private static final int KEPT_TAG = 10_004;
 
     /** The kinds of request, as S3 prices them. */
     public enum Method {
@@ -57,8 +60,11 @@ public record StorageCondition(String url, Map<Method, Requests> requests, long 
      *
      * @param atMs when the last one succeeded; 0 when none has under this leader
      * @param failure why the last attempt failed; empty when it did not
+     * @param kept the first directories that no topic uses, and that may have the last copy of records
      */
-    public record Backup(long atMs, Optional<String> failure) {}
+    public record Backup(long atMs, Optional<String> failure, List<String> kept) {
+        public static final int MAX_KEPT = 5;
+    }
 
     public Requests of(Method method) {
         return requests.getOrDefault(method, Requests.NONE);
@@ -67,8 +73,11 @@ public record StorageCondition(String url, Map<Method, Requests> requests, long 
     /** Reads a node's condition; empty when it has no remote storage, or is of an earlier release. */
     public static Optional<StorageCondition> in(DescribeLogDirsResponseData response) {
         TaggedFields fields = new TaggedFields(response.unknownTaggedFields());
-        Optional<Backup> backup =
-                fields.numbers(BACKUP_TAG, 1).map(time -> new Backup(time.get(), fields.text(BACKUP_FAILURE_TAG)));
+        Optional<Backup> backup = fields.numbers(BACKUP_TAG, 1)
+                .map(time -> new Backup(
+                        time.get(),
+                        fields.text(BACKUP_FAILURE_TAG),
+                        fields.text(KEPT_TAG).orElse("").lines().toList()));
         return fields.text(URL_TAG)
                 .flatMap(url -> fields.numbers(NUMBERS_TAG, 1 + 3 * Method.values().length)
                         .map(numbers -> read(url, numbers, backup)));
@@ -99,6 +108,9 @@ public record StorageCondition(String url, Map<Method, Requests> requests, long 
         backup.ifPresent(last -> {
             fields.add(BACKUP_TAG, last.atMs());
             last.failure().ifPresent(failure -> fields.add(BACKUP_FAILURE_TAG, failure));
+            if (!last.kept().isEmpty()) {
+                fields.add(KEPT_TAG, String.join("\n", last.kept()));
+            }
         });
     }
 }

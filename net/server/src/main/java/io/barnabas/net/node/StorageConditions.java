@@ -27,7 +27,10 @@ record StorageConditions(MetadataQuorum quorum, ClusterStorage storage, Partitio
     }
 
     private static StorageCondition.Backup backup(BackupStatus status) {
-        return new StorageCondition.Backup(status.writtenMs().orElse(0), status.failure());
+        return new StorageCondition.Backup(
+                status.writtenMs().orElse(0),
+                status.failure(),
+                status.kept().stream().limit(StorageCondition.Backup.MAX_KEPT).toList());
     }
 
     private static Map<Method, Requests> requests(Usage usage) {

@@ -104,6 +104,8 @@ class BackupSweeperTest {
         backup(2);
         sweep(0, unlisted);
         sweep(2 * WEEK, unlisted);
+        assertThat(sweeper.kept(unlisted)).containsExactly(DIRECTORY);
+        assertThat(sweeper.kept(unlisted.withTopicDeleted(TOPIC))).isEmpty();
         sweep(0, unlisted.withTopicDeleted(TOPIC));
 
         assertThat(root.resolve(DIRECTORY)).exists();

@@ -32,7 +32,8 @@ class StorageReportTest {
                 2,
                 3,
                 new RemoteStatus(4, 5, 6, 7, 8, Cause.READ_FAILURE, Optional.of("Störung"), Optional.of("weg"), true));
-        StorageCondition node = node(Optional.of(new Backup(9, Optional.of("denied"))));
+        StorageCondition node =
+                node(Optional.of(new Backup(9, Optional.of("denied"), List.of("topics/a/1.0/", "topics/b/2.0/"))));
 
         StorageReport report = StorageReport.of(Map.of(1, response(node, 0, List.of(partition), VERSION)));
 
@@ -72,7 +73,7 @@ class StorageReportTest {
                 troubled(Cause.PAUSED, "paused", false),
                 troubled(Cause.OPEN_TRANSACTION, "open", false),
                 troubled(Cause.OPEN_TRANSACTION, "takes no records", true));
-        StorageCondition controller = node(Optional.of(new Backup(0, Optional.of("denied"))));
+        StorageCondition controller = node(Optional.of(new Backup(0, Optional.of("denied"), List.of())));
 
         List<Finding> findings = StorageReport.of(Map.of(1, response(controller, 0, partitions, VERSION)))
                 .findings();

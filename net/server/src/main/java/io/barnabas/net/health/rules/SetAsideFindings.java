@@ -1,9 +1,12 @@
 package io.barnabas.net.health.rules;
 
 import io.barnabas.net.client.SetAsideSummary;
+import io.barnabas.net.client.StorageCondition;
+import io.barnabas.net.client.StorageReport;
 import io.barnabas.net.text.Words;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reports the logs that nodes have set aside instead of erasing them, with one finding for each node. */
 final class SetAsideFindings {
@@ -28,5 +31,19 @@ final class SetAsideFindings {
                         + " docs/operate/recover/set-aside-files.md",
                 List.of(node),
                 List.of());
+    }
+
+    /** Returns the finding for the directories that the remote storage keeps for the same reason. */
+    static Optional<Finding> inBucket(StorageReport storage) {
+        return storage.backup()
+                .map(StorageCondition.Backup::kept)
+                .filter(kept -> !kept.isEmpty())
+                .map(kept -> Finding.of(
+                        Severity.WARNING,
+                        Finding.Kind.SET_ASIDE,
+                        "The remote storage keeps directories that no topic uses, and that may hold the last copy of records: "
+                                + String.join(", ", kept)
+                                + (kept.size() < StorageCondition.Backup.MAX_KEPT ? "." : ", and perhaps more."),
+                        "Restore their records, or delete the directories; see docs/reference/backups.md"));
     }
 }
