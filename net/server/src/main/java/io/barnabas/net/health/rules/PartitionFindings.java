@@ -66,7 +66,8 @@ final class PartitionFindings {
             case REPLICAS_STOPPED ->
                 "If you can restore the files or mount the missing disk, do so and restart the node." + " Otherwise "
                         + recover;
-            case REPLICAS_LOST -> recover;
+            case REPLICAS_LOST ->
+                "If the former disk or directory still exists, put it back and restart its node. Otherwise " + recover;
             case MIN_INSYNC_REPLICAS ->
                 "Writes with acks=all are rejected until enough replicas are in sync. Start the nodes"
                         + " that are down and repair the stopped replicas; " + describe;
