@@ -223,6 +223,49 @@ class CommittedTruncationTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 8})
+    void committedRecordsThatALeaderWithAnOutdatedDiskLacksAreSetAside(int startOffset) throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.SYNC)) {
+            UUID partition = hosts.create("t", SMALL);
+            write(hosts.leader(partition), "old", 6);
+            soon().until(() -> replica(hosts, 3, partition).offsets().highWatermark() == 6);
+            hosts.stop(3);
+            hosts.stop(2);
+            Path outdated = directory.resolve("outdated");
+            try (Stream<Path> files = Files.walk(hosts.directory(2))) {
+                for (Path file : files.toList()) {
+                    Files.copy(file, outdated.resolve(hosts.directory(2).relativize(file)));
+                }
+            }
+            hosts.start(2);
+            write(hosts.leader(partition), "old", 6);
+            hosts.leader(partition).trimTo(startOffset).get();
+            soon().until(() -> replica(hosts, 1, partition).offsets().highWatermark() == 12);
+            int epoch = hosts.leader(partition).leadership().epoch();
+            hosts.stop(2);
+            hosts.stop(1);
+            Utils.delete(hosts.directory(2).toFile());
+            Files.move(outdated, hosts.directory(2));
+            hosts.start(2);
+            hosts.start(3);
+            // These hosts have no metadata that tells them of the epochs which they have missed.
+            while (hosts.leader(partition).leadership().epoch() <= epoch) {
+                int leader = hosts.leader(partition).leadership().leader();
+                hosts.handOver(partition, leader, leader == 2 ? 3 : 2);
+            }
+            write(hosts.leader(partition), "new", 1);
+
+            hosts.start(1);
+
+            soon().until(() -> replica(hosts, 1, partition).offsets().highWatermark() == 7);
+            assertThat(hosts.host(1).setAside().list()).singleElement().satisfies(kept -> {
+                assertThat(kept.reason()).isEqualTo(SetAsideLog.Reason.DIVERGED);
+                assertThat(records(kept.path())).isEqualTo(old(Math.max(6, startOffset), 12));
+            });
+        }
+    }
+
     private static List<String> old(int from, int to) {
         return IntStream.range(from, to).mapToObj(offset -> offset + "=old").toList();
     }

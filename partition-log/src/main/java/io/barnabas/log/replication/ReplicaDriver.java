@@ -21,6 +21,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -141,14 +142,9 @@ final class ReplicaDriver {
                         .store(
                                 replica.partitionId(),
                                 StoredReplicaCodec.encode(state.self().incarnation(), stored)));
-            case Effect.Cut(long endOffset) -> {
-                replica.cut(endOffset);
-                awaitDisk(log.cut(endOffset));
-            }
-            case Effect.Reset(long startOffset) -> {
-                replica.cut(startOffset);
-                awaitDisk(log.resetTo(startOffset, payload.producers()));
-            }
+            case Effect.Cut(long endOffset) -> shorten(endOffset, false, () -> log.cut(endOffset));
+            case Effect.Reset(long startOffset) ->
+                shorten(startOffset, true, () -> log.resetTo(startOffset, payload.producers()));
             case Effect.Append(long from, long to) -> {
                 for (LogBatch batch : payload.records()) {
                     // The first batch of a log may begin before the log does.
@@ -176,6 +172,19 @@ final class ReplicaDriver {
         }
     }
 
+    /** A leader lacks committed records only if disks have lost writes, as an outdated copy has. This may be their last copy. */
+    private void shorten(long offset, boolean isReset, Supplier<CompletableFuture<Void>> removal) {
+        steps.addFirst(new QueuedStep.Run(() -> {
+            replica.cut(offset);
+            awaitDisk(removal.get());
+        }));
+        if (replica.highWatermark() > Math.max(offset, log.startOffset())) {
+            awaitDisk(CompletableFuture.runAsync(
+                    () -> TruncatedRecords.keepCommitted(environment.directories(), replica, log, offset, isReset),
+                    environment.blocking()));
+        }
+    }
+
     private void send(ReplicaId to, Message message) {
         ByteBuffer encoded = MessageCodec.encode(replica.partitionId(), state.self(), to, message);
         if (message instanceof Message.Records) {
@@ -197,10 +206,10 @@ final class ReplicaDriver {
     private void awaitDisk(CompletableFuture<Void> durable) {
         storing = true;
         durable.whenComplete((done, error) -> replica.execute(() -> {
-            storing = false;
             if (error != null) {
                 replica.failToWrite("cannot write: " + error.getMessage(), error);
             } else {
+                storing = false;
                 goOn();
             }
         }));

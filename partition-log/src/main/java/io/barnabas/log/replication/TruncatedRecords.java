@@ -3,6 +3,7 @@ package io.barnabas.log.replication;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.PartitionProperties;
 import io.barnabas.log.directory.SetAsideLog.Reason;
 import io.barnabas.log.directory.SetAsideStore;
@@ -16,23 +17,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.utils.Utils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The records from an offset on, which the reversal of a link is about to remove from a log that no replica runs on.
+ * The records from an offset on, which are about to be removed from a log although they were committed.
  *
  * @param root the replica's directory
  * @param isReset whether all segment files will be deleted; otherwise the one that holds the offset is shortened in place
  */
 record TruncatedRecords(Path root, ReplicaLog log, long offset, boolean isReset) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TruncatedRecords.class);
     private static final Pattern SEGMENT = Pattern.compile("(\\d{20})\\.log");
     private static final SegmentFiles FILES = SegmentFiles.direct();
 
     /**
-     * Sets the records aside, durably, unless an interrupted attempt has done that.
+     * Sets the records aside for the reversal of a link, durably, unless an interrupted attempt has done that.
      *
      * @param generation the generation of the truncation
      */
@@ -46,13 +51,36 @@ record TruncatedRecords(Path root, ReplicaLog log, long offset, boolean isReset)
             FILES.syncDirectory(requireNonNull(root.getParent()));
             return;
         }
+        save(store, replica, generation, Reason.REVERSED);
+    }
+
+    /** Sets aside the records of a running follower that its leader lacks, durably. */
+    static void keepCommitted(
+            LogDirectories directories, PartitionReplica replica, ReplicaLog log, long offset, boolean isReset) {
+        LOG.error("{}: the leader lacks committed records from offset {} on; setting them aside", replica, offset);
+        try {
+            TruncatedRecords records =
+                    new TruncatedRecords(directories.home(replica.partitionId()).root(), log, offset, isReset);
+            log.exclusively(() -> {
+                if (offset < log.segments().logEndOffset()) {
+                    records.save(directories.setAside(), replica, 0, Reason.DIVERGED);
+                }
+                return true;
+            });
+        } catch (IOException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    private void save(SetAsideStore store, PartitionReplica replica, long generation, Reason reason)
+            throws IOException {
         Path draft = SetAsideStore.draftOf(root);
         try {
             Utils.delete(draft.toFile());
             writeLog(Files.createDirectories(draft.resolve(LocalReplica.LOG_DIRECTORY)));
             new PartitionProperties(replica.topic(), replica.partition()).write(draft);
             syncAll(draft);
-            store.add(draft, id, generation, Reason.REVERSED);
+            store.add(draft, replica.partitionId(), generation, reason);
         } finally {
             Utils.delete(draft.toFile());
         }
