@@ -60,4 +60,26 @@ class SetAsideProcedureTest {
             machines.stopAll();
         }
     }
+
+    @Test
+    void aDecommissionFailsUntilTheFilesAreDeleted(@TempDir Path directory) throws Exception {
+        Machines machines = new Machines(directory, 3, Map.of());
+        try {
+            Operator operator = new Operator(machines);
+            Records.create(machines, "orders", 20, 3);
+            machines.stop(3);
+            operator.repeat(List.of("barnabas partition move orders:0 --to 1 --no-wait"));
+            operator.repeat(List.of("barnabas partition recover orders:0 --yes"));
+            machines.start(3);
+            machines.awaitServing();
+            operator.repeat(List.of("barnabas set-aside delete orders --dry-run"));
+
+            String decommission = "barnabas node decommission 3 --keep-running --yes";
+            assertThat(operator.refused(decommission).text()).contains("node 3 still has 1 set-aside log");
+            operator.run("barnabas set-aside delete orders --yes");
+            operator.run(decommission);
+        } finally {
+            machines.stopAll();
+        }
+    }
 }

@@ -48,6 +48,11 @@ final class SetAsideClient implements AutoCloseable {
         return nodes.keySet();
     }
 
+    boolean isLive(int id) {
+        Node node = nodes.get(id);
+        return node != null && !node.isFenced();
+    }
+
     SetAsideMessages.Listing list(int node) {
         try (KafkaConnection connection = connect(node, LIST_TIMEOUT)) {
             return SetAsideMessages.answerIn(

@@ -1,5 +1,6 @@
 package io.barnabas.cli.node;
 
+import io.barnabas.cli.aside.LeavingNodes;
 import io.barnabas.cli.partition.Availability;
 import io.barnabas.cli.partition.MoveProgress;
 import io.barnabas.cli.shared.ClusterClient;
@@ -121,6 +122,7 @@ final class DecommissionByMoves {
         for (Map<TopicPartition, List<Integer>> moves = plan(replicas); !moves.isEmpty(); moves = plan(replicas)) {
             move(admin, out, moves);
         }
+        LeavingNodes.requireNoSetAsideLogs(cluster, nodes, out);
         nodes.forEach(node -> out.println("node " + node + " has no replicas"));
     }
 

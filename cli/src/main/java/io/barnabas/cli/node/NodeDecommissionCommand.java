@@ -1,5 +1,6 @@
 package io.barnabas.cli.node;
 
+import io.barnabas.cli.aside.LeavingNodes;
 import io.barnabas.cli.balance.BalanceText;
 import io.barnabas.cli.balance.BalancerClient;
 import io.barnabas.cli.shared.ClusterClient;
@@ -189,6 +190,7 @@ final class NodeDecommissionCommand implements Runnable {
         out.println("The decommission continues if you interrupt this command");
         try {
             warnOfTwoVoters(balancer.await(new Progress(spec.commandLine()), this::areEmpty), out);
+            LeavingNodes.requireNoSetAsideLogs(cluster, nodes, out);
             nodes.forEach(node -> out.println("node " + node + " has no replicas"));
             if (!keepsRunning) {
                 awaitGone(replicas, balancer, out);

@@ -71,8 +71,12 @@ public final class SetAsideMessages {
             String reason,
             String path) {}
 
-    /** The logs of a node. Its offline directories may have further ones. */
-    public record Listing(List<Log> logs, List<String> offlineDirectories) {}
+    /**
+     * The logs of a node. Its offline directories may have further ones.
+     *
+     * @param undecided the number of further logs, which will soon be erased or listed
+     */
+    public record Listing(List<Log> logs, List<String> offlineDirectories, long undecided) {}
 
     /**
      * The files of a log.

@@ -94,6 +94,10 @@ final class SetAsideRequests {
     }
 
     private Listing list() {
+        long nowMs = System.currentTimeMillis();
+        long undecided = broker.partitions().setAside().list().stream()
+                .filter(log -> !log.isReported(nowMs))
+                .count();
         return new Listing(
                 reported(broker).stream()
                         .map(log -> new Log(
@@ -110,7 +114,8 @@ final class SetAsideRequests {
                 broker.partitions().directories().stream()
                         .filter(directory -> directory.offline().isPresent())
                         .map(directory -> directory.path().toString())
-                        .toList());
+                        .toList(),
+                undecided);
     }
 
     private SetAsideFiles open(Access access, Query query) throws IOException {
