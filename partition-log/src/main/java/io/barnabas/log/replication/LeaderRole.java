@@ -347,7 +347,12 @@ final class LeaderRole {
                 .collect(Collectors.toSet());
         int epoch = now.stored().currentEpoch();
         int required = Math.max(voters.size() / 2 + 1, now.minInsyncReplicas());
-        return Optional.of(new CommitStatus(epoch, reached, required, stalledEpoch == epoch));
+        Set<Integer> holders = voters.stream()
+                .filter(now::holdsAllCommitted)
+                .map(ReplicaId::node)
+                .filter(reached::contains)
+                .collect(Collectors.toSet());
+        return Optional.of(new CommitStatus(epoch, reached, holders, required, stalledEpoch == epoch));
     }
 
     /** Completes trims and a transfer of leadership that have waited for replicas to progress. */

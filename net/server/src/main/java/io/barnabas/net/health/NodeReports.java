@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -33,6 +34,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
  * <pre>
  *   of a replica, tag 10050    on a leader: its epoch, the voters that a record needs, 1 if commits are stalled, and the
  *                              nodes of the voters that it reaches (8 each, big-endian)
+ *   of a replica, tag 10051    on a leader: those of these nodes that have every committed record (8 each)
  *   of a directory, tag 10050  the stage of its volume, the free space at which a full one takes records again, and 1 if
  *                              the disk is slow, which earlier releases omit (8 each)
  *   of the response, tag 10050 the replicas that have stopped and are in no log directory, a line "TOPIC PARTITION REASON"
@@ -42,6 +44,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 public final class NodeReports {
 
     private static final int TAG = 10_050;
+    private static final int HOLDERS_TAG = 10_051;
     private static final int FIXED_NUMBERS = 3;
 
     private NodeReports() {}
@@ -74,17 +77,18 @@ public final class NodeReports {
     /** Marks a replica as the leader if it is. The description must have all its other fields already. */
     public static void addLeadership(DescribeLogDirsPartition described, PartitionReplica replica, int version) {
         if (version >= ReplicaCondition.FIRST_VERSION) {
-            replica.commitStatus()
-                    .ifPresent(status -> new TaggedFields(described.unknownTaggedFields())
-                            .add(
-                                    TAG,
-                                    LongStream.concat(
-                                                    LongStream.of(
-                                                            status.epoch(),
-                                                            status.required(),
-                                                            status.isStalled() ? 1 : 0),
-                                                    status.reached().stream().mapToLong(Integer::longValue))
-                                            .toArray()));
+            replica.commitStatus().ifPresent(status -> {
+                TaggedFields fields = new TaggedFields(described.unknownTaggedFields());
+                fields.add(
+                        TAG,
+                        LongStream.concat(
+                                        LongStream.of(status.epoch(), status.required(), status.isStalled() ? 1 : 0),
+                                        status.reached().stream().mapToLong(Integer::longValue))
+                                .toArray());
+                fields.add(
+                        HOLDERS_TAG,
+                        status.holders().stream().mapToLong(Integer::longValue).toArray());
+            });
         }
     }
 
@@ -146,15 +150,30 @@ public final class NodeReports {
         return new NodeReport(disks, replicas, schedules, SetAsideSummary.in(response));
     }
 
+    /** Returns the nodes that have every committed record, as a replica knows them. An earlier release reports all it reaches. */
+    public static Set<Integer> holders(DescribeLogDirsPartition described) {
+        return leadership(described)
+                .filter(leader -> !leader.isStalled())
+                .map(leader -> new TaggedFields(described.unknownTaggedFields())
+                        .numbers(HOLDERS_TAG, 0)
+                        .map(numbers -> nodes(numbers, 0))
+                        .orElse(leader.reached()))
+                .orElse(Set.of());
+    }
+
     private static Optional<Leadership> leadership(DescribeLogDirsPartition described) {
         return new TaggedFields(described.unknownTaggedFields())
                 .numbers(TAG, FIXED_NUMBERS)
                 .map(numbers -> new Leadership(
                         (int) numbers.get(0),
-                        IntStream.range(FIXED_NUMBERS, numbers.limit())
-                                .mapToObj(i -> (int) numbers.get(i))
-                                .collect(Collectors.toSet()),
+                        nodes(numbers, FIXED_NUMBERS),
                         (int) numbers.get(1),
                         numbers.get(2) != 0));
+    }
+
+    private static Set<Integer> nodes(LongBuffer numbers, int from) {
+        return IntStream.range(from, numbers.limit())
+                .mapToObj(i -> (int) numbers.get(i))
+                .collect(Collectors.toSet());
     }
 }

@@ -99,7 +99,7 @@ final class SetAsideCleaner {
         }
     }
 
-    /** Returns the voters that the leaders reach, by partition id, without the partitions whose leader does not answer. */
+    /** Returns the voters with all committed records, by partition id, without the partitions whose leader does not answer. */
     private Map<UUID, Set<Integer>> askLeaders(List<SetAsideLog> logs) {
         MetadataImage image = broker.quorum().image();
         Map<NodeInfo, Map<TopicPartition, UUID>> byLeader = new HashMap<>();
@@ -125,12 +125,15 @@ final class SetAsideCleaner {
             NodeInfo leader, Map<TopicPartition, UUID> ids, Map<UUID, Set<Integer>> holders) {
         return broker.peers()
                 .ask(leader, ReplicaCondition.FIRST_VERSION, ReplicaCondition.request(ids.keySet()), TIMEOUT)
-                .thenApply(answer -> NodeReports.read((DescribeLogDirsResponseData) answer, Map.of()))
-                .thenAccept(report -> ids.forEach(
-                        (name, id) -> Optional.ofNullable(report.replicas().get(name))
-                                .flatMap(replica -> replica.leadership())
-                                .filter(leadership -> !leadership.isStalled())
-                                .ifPresent(leadership -> holders.put(id, leadership.reached()))));
+                .thenAccept(answer -> ((DescribeLogDirsResponseData) answer)
+                        .results().stream()
+                                .flatMap(directory -> directory.topics().stream())
+                                .forEach(topic -> topic.partitions().forEach(replica -> {
+                                    UUID id = ids.get(new TopicPartition(topic.name(), replica.partitionIndex()));
+                                    if (id != null && !replica.isFutureKey()) {
+                                        holders.put(id, NodeReports.holders(replica));
+                                    }
+                                })));
     }
 
     private boolean catchUp() {

@@ -116,6 +116,13 @@ public record ReplicaState(
         };
     }
 
+    /** Whether this replica leads, and knows that a member has synced every record that any leader has committed. */
+    public boolean holdsAllCommitted(ReplicaId member) {
+        return role instanceof Leading leader
+                && (member.equals(self) ? log.syncedOffset() : leader.synced().getOrDefault(member, -1L))
+                        >= Math.max(highWatermark, stored.history().lastStart());
+    }
+
     /** Whether the replica leads, or follows a leader whose history it has. */
     public boolean isSettled() {
         return switch (role) {

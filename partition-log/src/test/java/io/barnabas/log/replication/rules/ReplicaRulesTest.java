@@ -295,6 +295,23 @@ class ReplicaRulesTest {
     }
 
     @Test
+    void aFollowerThatAnswersButLagsDoesNotHoldAllCommittedRecords() {
+        ReplicaId self = new ReplicaId(1, 0);
+        ReplicaId other = new ReplicaId(2, 0);
+        Members members = Members.of(1, self, other, new ReplicaId(3, 0));
+        ReplicaState state = ReplicaRules.restore(self, new StoredState(1, LeaderHistory.NEW, members), 0, 10, 0, 1);
+        state = ReplicaRules.step(state, new Event.StartElection()).state();
+        state = hear(state, other, new Message.VoteResponse(2, 1, true, true, 1));
+        state = hear(state, other, new Message.VoteResponse(2, 1, false, true, 2));
+
+        state = hear(state, other, new Message.Follow(2, 1, 0, 4, 4));
+        assertThat(members.current()).filteredOn(state::holdsAllCommitted).containsExactly(self);
+
+        state = hear(state, other, new Message.Synced(2, 1, 0, 10));
+        assertThat(members.current()).filteredOn(state::holdsAllCommitted).containsExactlyInAnyOrder(self, other);
+    }
+
+    @Test
     void aChangeOfMembersEndsOnlyWhenTheNextOnesHaveWhatWasCommitted() {
         ReplicaId leader = new ReplicaId(0, 0);
         ReplicaId second = new ReplicaId(1, 0);

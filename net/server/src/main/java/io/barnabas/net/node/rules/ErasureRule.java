@@ -46,8 +46,8 @@ public final class ErasureRule {
     /**
      * Returns why a log must stay set aside; empty if it may be erased.
      *
-     * @param holders the nodes of the voters that the partition's leader has reached since the log was set aside; none if no
-     *     leader has answered
+     * @param holders the nodes of the voters that have every committed record, as the leader has reported since the log was
+     *     set aside; none if no leader has answered
      * @param image has every change that was committed before the leader answered
      */
     public static Optional<Reason> reasonToKeep(
