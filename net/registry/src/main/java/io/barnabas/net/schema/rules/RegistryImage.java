@@ -114,15 +114,19 @@ public final class RegistryImage {
 
     /**
      * Makes sure that no other schema has the id. If Redpanda assigns an id twice, the first write has lost: a tombstone or
-     * another lost write had taken its offset.
+     * another lost write had taken its offset. Only the highest id can be assigned twice. A record with a lower id, or one that
+     * deletes a version, has an existing schema in another notation, and must not displace the versions that use it.
      */
     private RegistryImage freeId(RegisteredSchema added, boolean isOfRedpanda) throws IOException {
+        boolean isReassigned = isOfRedpanda
+                && !added.deleted()
+                && added.id() == maxId(added.subject().context());
         RegistryImage next = this;
         for (RegisteredSchema known : schemas.withId(added.subject().context(), added.id())) {
             if (!known.key().equals(added.key())
                     && !known.schema().text().equals(added.schema().text())) {
                 String ownKey = RecordKeys.schema(known.key());
-                if (!isOfRedpanda || spellings(ownKey).contains(ownKey)) {
+                if (!isReassigned || spellings(ownKey).contains(ownKey)) {
                     throw new IOException(added.key() + " has id " + added.id() + ", which belongs to another schema");
                 }
                 next = next.without(known.key());

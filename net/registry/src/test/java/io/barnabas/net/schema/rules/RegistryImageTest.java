@@ -2,6 +2,7 @@ package io.barnabas.net.schema.rules;
 
 import static io.barnabas.net.schema.rules.TestRegistry.avro;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -87,6 +88,23 @@ class RegistryImageTest {
         registry.send("DELETE /subjects/a/versions/1?permanent=true");
         assertThat(registry.compacted().send("GET /subjects/a/versions?deleted=true"))
                 .hasToString("[2]");
+    }
+
+    @Test
+    void aSchemaThatRedpandaWritesInAnotherNotationDisplacesNoVersion() throws IOException {
+        appendAsRedpanda(0, 0, "a", 1, 1, "int");
+        appendAsRedpanda(1, 0, "b", 1, 1, "int");
+        assertThatIOException()
+                .isThrownBy(() -> registry.append(
+                        "{'keytype':'SCHEMA','seq':2,'node':0,'subject':'b','version':1}",
+                        "{'id':1,'schema':' \\'int\\'','deleted':true}"));
+        appendAsRedpanda(3, 0, "c", 1, 2, "long");
+        assertThatIOException()
+                .isThrownBy(() -> registry.append(
+                        "{'keytype':'SCHEMA','seq':4,'node':0,'subject':'d','version':1}",
+                        "{'id':1,'schema':' \\'int\\''}"));
+
+        assertThat(registry.send("GET /subjects/a/versions")).hasToString("[1]");
     }
 
     private void appendAsRedpanda(int seq, int node, String subject, int version, int id, String type)
