@@ -174,6 +174,30 @@ class TieredReadsTest {
         }
     }
 
+    @Test
+    void recordsThatAnEarlierLeaderMayHaveCommittedCountAsLagAndAreUploadedWhenTheTopicIsDeleted() throws Exception {
+        try (TieredPartition partition = new TieredPartition(directory, 3, CONFIG.withMinInsyncReplicas(3))) {
+            int first = partition.leader().leadership().leader();
+            int second = first % 3 + 1;
+            partition.hosts.stop(second % 3 + 1);
+            partition
+                    .leader()
+                    .append(Batches.of("a"), PartitionReplica.Acks.LEADER)
+                    .join();
+            partition.hosts.handOver(partition.id, first, second);
+            assertThat(partition.leader().knowsHighWatermark()).isFalse();
+
+            until(() -> {
+                assertThat(partition.status().endOffset()).isZero();
+                assertThat(partition.status().lagMs()).isPositive();
+                assertThat(partition.manifest().stamp().highWatermark()).isOne();
+            });
+
+            partition.hosts.host(second).removeWithTopic(partition.id, true).join();
+            assertThat(partition.manifest().endOffset()).isOne();
+        }
+    }
+
     /** Aiven's plugin cancelled a download with its fetch, and began it anew for ever. */
     @Test
     void aSlowDownloadOutlastsItsReadersAndKeepsToTheirLimits() throws Exception {

@@ -61,6 +61,12 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
         return replica.localOffsets();
     }
 
+    @Override
+    public long maxCommittedOffset() {
+        Offsets offsets = offsets();
+        return Math.clamp(replica.history().lastStart(), offsets.highWatermark(), offsets.logEndOffset());
+    }
+
     private ReplicaLog log() throws IOException {
         return Optional.ofNullable(replica.servedLog()).orElseThrow(() -> new IOException(replica + " is not open"));
     }

@@ -38,13 +38,14 @@ record ArchiveCondition(
     Optional<Trouble> obstacle() {
         Offsets offsets = local.offsets();
         long end = manifest.map(Manifest::endOffset).orElse(-1L);
-        boolean isLate = lagMs - uploadIntervalMs > TOLERATED_LAG_MS;
+        // Records above the high watermark wait for replicas, not for the store.
+        boolean isLate = lagMs - uploadIntervalMs > TOLERATED_LAG_MS && end < offsets.highWatermark();
         Optional<String> failed = failures.step();
         if (failed.isPresent()) {
             return Optional.of(new Trouble(Cause.STORE_FAILURE, failed.get()));
         } else if (!local.config().tiering().uploads()) {
             return Optional.of(new Trouble(Cause.PAUSED, "uploads are paused by remote.log.copy.disable"));
-        } else if (isLate && end >= offsets.lastStableOffset() && end < offsets.highWatermark()) {
+        } else if (isLate && end >= offsets.lastStableOffset()) {
             return Optional.of(new Trouble(
                     Cause.OPEN_TRANSACTION, "a transaction has been open since offset " + offsets.lastStableOffset()));
         }
@@ -81,7 +82,7 @@ record ArchiveCondition(
                 live.stream().mapToLong(RemoteSegment::recordBytes).sum(),
                 live.size(),
                 pendingBytes,
-                end >= local.offsets().highWatermark() ? 0 : lagMs,
+                end >= local.maxCommittedOffset() ? 0 : lagMs,
                 trouble.map(Trouble::cause).orElse(Cause.NONE),
                 trouble.map(Trouble::message),
                 manifest.isEmpty() ? failures.step() : readFailure,

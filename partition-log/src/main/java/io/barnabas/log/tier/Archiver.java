@@ -125,7 +125,7 @@ final class Archiver {
         pendingBytes = tail.pending(writer.current().map(Manifest::endOffset).orElse(0L)).stream()
                 .mapToLong(SegmentFacts::sizeInBytes)
                 .sum();
-        if (storedTo >= offsets.highWatermark()) {
+        if (storedTo >= local.maxCommittedOffset()) {
             caughtUpMs = nowMs;
         }
         if (written.isEmpty()) {
@@ -280,7 +280,7 @@ final class Archiver {
         for (boolean more = local.config().tiering().uploads(); more; ) {
             more = tail.refill() && System.nanoTime() - deadlineNs < 0;
         }
-        long committed = local.offsets().highWatermark();
+        long committed = local.maxCommittedOffset();
         tail.upload(config.uploadIntervalMs());
         if (writer.claimed().endOffset() >= committed) {
             caughtUpMs = Math.max(caughtUpMs, nowMs);
@@ -325,7 +325,7 @@ final class Archiver {
     /** Uploads what is left of a partition whose topic is deleted, so that a restore finds all its records. */
     void finish(long deadlineNs) {
         attempt(() -> {
-            tail.abortOpenTransactions();
+            tail.includeRest();
             boolean more = true;
             while (more && System.nanoTime() - deadlineNs < 0) {
                 more = tail.upload(0);
@@ -338,11 +338,11 @@ final class Archiver {
     void warnOfRest() {
         long end =
                 writer.written().map(Manifest::endOffset).orElse(local.offsets().localStartOffset());
-        if (end < local.offsets().highWatermark()) {
+        if (end < local.maxCommittedOffset()) {
             LOG.warn(
                     "{} is deleted, and {} may not be in the remote storage{}",
                     local.name(),
-                    new OffsetRange(end, local.offsets().highWatermark()),
+                    new OffsetRange(end, local.maxCommittedOffset()),
                     condition()
                             .obstacle()
                             .map(trouble -> ": " + trouble.message())

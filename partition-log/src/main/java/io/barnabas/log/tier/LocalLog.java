@@ -36,6 +36,12 @@ public interface LocalLog {
 
     Offsets offsets();
 
+    /**
+     * The offset below which records may have been acknowledged. That is above the high watermark while a new leader does not
+     * {@linkplain PartitionReplica#knowsHighWatermark know} it. The store is complete only if it reaches this offset.
+     */
+    long maxCommittedOffset();
+
     /** @throws IOException when the replica does not run */
     SegmentLog segments() throws IOException;
 

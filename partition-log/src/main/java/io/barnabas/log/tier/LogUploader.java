@@ -31,6 +31,9 @@ final class LogUploader {
     /** The transactions that were open when the partition ended; empty until then. */
     private volatile List<AbortedTransaction> cutOff = List.of();
 
+    /** The end of the records that earlier leaders of a deleted partition may have committed; otherwise 0. */
+    private volatile long unconfirmedEnd;
+
     LogUploader(LocalLog local, ManifestWriter writer, SegmentUploader uploader, TieredStorage node) {
         this.local = local;
         this.writer = writer;
@@ -68,19 +71,24 @@ final class LogUploader {
         return index;
     }
 
-    /** Lets uploads pass the open transactions of a deleted partition as aborted: no consumer has seen their records. */
-    void abortOpenTransactions() {
+    /**
+     * Lets the uploads of a deleted partition include all records that may have been acknowledged. Open transactions count as
+     * aborted: no consumer has seen their records.
+     */
+    void includeRest() {
         cutOff = local.producers().stream()
                 .filter(ProducerEntry::isInTransaction)
                 .map(open -> new AbortedTransaction(open.producerId(), open.transactionStart(), Long.MAX_VALUE))
                 .toList();
+        long committed = local.maxCommittedOffset();
+        unconfirmedEnd = committed > local.offsets().highWatermark() ? committed : 0;
     }
 
     /** Returns the offsets that are to be uploaded now; empty when none are. */
     Optional<OffsetRange> due(Manifest manifest, long intervalMs) throws IOException {
         Offsets offsets = local.offsets();
         long end = manifest.endOffset();
-        long stable = cutOff.isEmpty() ? offsets.lastStableOffset() : offsets.highWatermark();
+        long stable = Math.max(unconfirmedEnd, cutOff.isEmpty() ? offsets.lastStableOffset() : offsets.highWatermark());
         LogConfig.Tiering tiering = local.config().tiering();
         if (!tiering.uploads() || tiering.needsRepair() || stable <= end || end < offsets.localStartOffset()) {
             return Optional.empty();

@@ -132,11 +132,8 @@ final class ManifestWriter {
                     // The manifest may have strayed into an empty store that stood in for the right one.
                     ObjectStore.requireMarker(stored.store());
                 }
-                // A new leader may not know yet how far the log was committed.
-                var offsets = local.offsets();
-                long committed =
-                        Math.clamp(before.stamp().highWatermark(), offsets.highWatermark(), offsets.logEndOffset());
-                Manifest after = change.apply(before).stamped(epoch, clockMs.getAsLong(), committed, isFinal);
+                Manifest after =
+                        change.apply(before).stamped(epoch, clockMs.getAsLong(), local.maxCommittedOffset(), isFinal);
                 after = replicated.isAvailable() ? after : after.withoutEarlierStarts();
                 version = Optional.empty();
                 Optional<String> replaced = stored.replace(expected, after);
