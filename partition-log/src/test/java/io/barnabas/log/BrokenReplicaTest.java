@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A replica whose disk or files are bad stops and says why; its node, its other replicas and its peers go on. */
@@ -291,6 +292,35 @@ class BrokenReplicaTest {
                 disks.get(node - 1).releaseSyncs();
             }
             await().atMost(Duration.ofMinutes(1)).until(() -> !hosts.host(node).isSlow(disk));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1", "1, 3"})
+    @Tag("cluster")
+    void aLeaderWhoseBackgroundSyncHangsStaysIfTheOthersCannotCommit(int hungDisks, int minInsync) throws Exception {
+        List<DiskFaults> disks = List.of(new DiskFaults(), new DiskFaults(), new DiskFaults());
+        try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.ASYNC, id -> disks.get(id - 1))) {
+            UUID group = hosts.create("t", LogConfig.DEFAULT.withMinInsyncReplicas(minInsync));
+            PartitionReplica leader = hosts.leader(group);
+            int node = leader.leadership().leader();
+            Path disk = hosts.host(node).directoryOf(group).orElseThrow();
+            await().until(() -> leader.commitStatus().orElseThrow().reached().size() == 3);
+            append(leader, "a");
+            await().until(() -> Batches.readAll(leader).size() == 1);
+            for (int i = 0; i < hungDisks; i++) {
+                disks.get((node - 1 + i) % 3).holdSyncs();
+            }
+            try {
+                append(leader, "b");
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> hosts.host(node).isSlow(disk));
+                await().during(Duration.ofSeconds(1))
+                        .until(() -> leader.leadership().local());
+                append(leader, "c");
+            } finally {
+                disks.forEach(DiskFaults::releaseSyncs);
+            }
         }
     }
 

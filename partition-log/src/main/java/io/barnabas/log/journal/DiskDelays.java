@@ -18,6 +18,9 @@ public final class DiskDelays {
     /** A disk is slow if writes have waited through this many intervals of the window. */
     private static final int SLOW_INTERVALS = 6;
 
+    /** Two seconds: the age from which an fsync may be the beginning of a hang. */
+    private static final int LONG_SYNC = 4;
+
     /** The turn of a writer that has no round under way. */
     static final long IDLE = -1;
 
@@ -29,6 +32,7 @@ public final class DiskDelays {
     private volatile long samples;
     private volatile boolean isHung;
     private volatile boolean isSlow;
+    private volatile long longSyncAt = -WINDOW;
     private long lastTurn = IDLE;
 
     /** One bit for each interval of the window, set if a write has waited throughout. */
@@ -59,6 +63,9 @@ public final class DiskDelays {
         boolean hasWaited = turn != IDLE && turn == lastTurn || flushMode == FlushMode.SYNC && age > 0;
         waits = (waits << 1 | (hasWaited ? 1 : 0)) & ((1 << WINDOW) - 1);
         lastTurn = turn;
+        if (age >= LONG_SYNC) {
+            longSyncAt = now;
+        }
         samples = now + 1;
         isSlow = age >= WINDOW || Integer.bitCount(waits) >= SLOW_INTERVALS;
         isHung = age >= WINDOW;
@@ -67,6 +74,11 @@ public final class DiskDelays {
     /** Whether a sync of segments has not returned for ten seconds. */
     public boolean isHung() {
         return isHung;
+    }
+
+    /** Whether the disk is not slow, and has had no long sync for ten seconds. */
+    public boolean isResponsive() {
+        return !isSlow && samples - longSyncAt >= WINDOW;
     }
 
     /** Whether the disk hangs, or has held up writes for seconds of late. */

@@ -114,6 +114,11 @@ final class DiskWriters implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
+    /** Whether all disks are {@linkplain DiskDelays#isResponsive responsive}. */
+    boolean areResponsive() {
+        return writers.values().stream().allMatch(writer -> writer.delays().isResponsive());
+    }
+
     /** See {@link PartitionHost#isSlow}. */
     boolean isSlow(Path directory) {
         return writers.entrySet().stream()

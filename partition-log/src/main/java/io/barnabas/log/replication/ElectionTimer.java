@@ -5,9 +5,11 @@ import io.barnabas.log.replication.rules.DiskWatch;
 import io.barnabas.log.replication.rules.ElectionClock;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.Message;
+import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaState;
 import io.barnabas.log.replication.rules.ReplicaState.Following;
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -95,15 +97,19 @@ final class ElectionTimer {
     }
 
     /**
-     * Whether an fsync hangs, and the other replicas can elect a leader without this one. With {@code log.flush=async} the
-     * offsets do not show that, because the page cache still takes records.
+     * Whether an fsync hangs, and the other replicas can elect a leader and commit without this one. With {@code
+     * log.flush=async} the offsets show neither, because the page cache still takes records. A new epoch needs an fsync on each
+     * replica that takes part, so giving way to disks that hang too would stop a partition that still works.
      */
     private boolean yieldsToOtherDisks() {
-        return environment.flushMode() == FlushMode.ASYNC
-                && driver.log().isDiskHung()
-                && driver.members()
-                        .isMajority(member -> member.node() != environment.nodeId()
-                                && environment.isAlive().test(member.node()));
+        if (environment.flushMode() != FlushMode.ASYNC || !driver.log().isDiskHung()) {
+            return false;
+        }
+        Predicate<ReplicaId> isResponsive =
+                member -> environment.hasResponsiveDisks().test(member.node());
+        return driver.members().isMajority(isResponsive)
+                && driver.members().current().stream().filter(isResponsive).count()
+                        >= driver.state().minInsyncReplicas();
     }
 
     private boolean hearsMajority() {

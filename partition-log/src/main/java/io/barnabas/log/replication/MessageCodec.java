@@ -38,6 +38,7 @@ final class MessageCodec {
     /** Stands where a message has its kind, and marks a {@link FullDiskNotice}. */
     static final byte FULL_DISK = 0x7D;
 
+    private static final int BEAT_BYTES = 1 + 16;
     private static final int COMMON = 1 + 16 + 8 + 8 + 4 + 8;
     private static final int START = 4 + 8;
     private static final int MOST_STARTS = 100_000;
@@ -79,11 +80,23 @@ final class MessageCodec {
 
     /** Returns the heartbeat of a node's process. */
     static ByteBuffer beat(UUID process) {
-        return ByteBuffer.allocate(1 + 2 * Long.BYTES)
+        return ByteBuffer.allocate(BEAT_BYTES)
                 .put(BEAT)
                 .putLong(process.getMostSignificantBits())
                 .putLong(process.getLeastSignificantBits())
                 .flip();
+    }
+
+    /** Adds to a {@link #beat} that the node's disks are responsive. Earlier releases neither send nor read this byte. */
+    static ByteBuffer withResponsiveDisks(ByteBuffer beat) {
+        return ByteBuffer.allocate(BEAT_BYTES + 1)
+                .put(beat.duplicate())
+                .put((byte) 1)
+                .flip();
+    }
+
+    static boolean hasResponsiveDisks(ByteBuffer beat) {
+        return beat.remaining() > BEAT_BYTES && beat.get(beat.position() + BEAT_BYTES) == 1;
     }
 
     /** The process that sent a {@link #beat}; empty when the frame is a message between replicas. */

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,10 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     /** The nodes that are alive by {@link #watch}, for readers that must not wait for its lock. */
     private final Set<Integer> alive = ConcurrentHashMap.newKeySet();
 
+    /** The nodes whose last heartbeat said that their disks are responsive. */
+    private final Set<Integer> responsive = ConcurrentHashMap.newKeySet();
+
+    private final BooleanSupplier areDisksResponsive;
     private final ByteBuffer beat;
     private final Set<Integer> connected = ConcurrentHashMap.newKeySet();
     /** When the last frame from each node was read. */
@@ -52,12 +57,19 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             Thread.ofPlatform().daemon().name("replica-clock").factory());
     private int ticks;
 
-    PeerMonitor(int nodeId, ReplicaNetwork network, Lanes lanes, long peerTimeoutMs, Map<UUID, LocalReplica> replicas) {
+    PeerMonitor(
+            int nodeId,
+            ReplicaNetwork network,
+            Lanes lanes,
+            long peerTimeoutMs,
+            Map<UUID, LocalReplica> replicas,
+            BooleanSupplier areDisksResponsive) {
         this.nodeId = nodeId;
         this.network = network;
         this.lanes = lanes;
         this.configuredTimeoutMs = peerTimeoutMs;
         this.replicas = replicas;
+        this.areDisksResponsive = areDisksResponsive;
         this.watch = new FailureDetector(peerTimeoutMs, TICK_MS, nowMs());
         this.beat = MessageCodec.beat(UUID.randomUUID()).asReadOnlyBuffer();
         adaptTimeout();
@@ -81,6 +93,11 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     /** Whether a node is alive, as far as it is heard; this one always is. */
     boolean isAlive(int node) {
         return node == nodeId || alive.contains(node);
+    }
+
+    /** Whether another node is alive, and reports that its disks are responsive. */
+    boolean hasResponsiveDisks(int node) {
+        return alive.contains(node) && responsive.contains(node);
     }
 
     /**
@@ -123,7 +140,8 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     }
 
     private void beat(int node) {
-        network.beat(node, beat.duplicate());
+        network.beat(
+                node, areDisksResponsive.getAsBoolean() ? MessageCodec.withResponsiveDisks(beat) : beat.duplicate());
     }
 
     /** The other nodes' replicas that are on full disks. */
@@ -181,6 +199,11 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     public void received(int from, ByteBuffer frame, Runnable release) {
         Optional<UUID> process = MessageCodec.processOf(frame);
         if (process.isPresent()) {
+            if (MessageCodec.hasResponsiveDisks(frame)) {
+                responsive.add(from);
+            } else {
+                responsive.remove(from);
+            }
             release.run();
             heard(from, process.get());
             return;

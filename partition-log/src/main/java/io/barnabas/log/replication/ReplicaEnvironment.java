@@ -32,6 +32,7 @@ import java.util.function.LongSupplier;
  * @param copying limits how fast the log is sent to all learners together
  * @param throttle limits that further for the partitions of a throttled reassignment
  * @param isAlive whether a node is heard
+ * @param hasResponsiveDisks whether another node is heard, and its disks sync without long delays
  * @param isAwake whether this process has been running of late, so that it may still lead
  * @param fullPeers the replicas of other nodes that are on full disks
  * @param outOfSpace reopens the replicas that have stopped for lack of space
@@ -57,6 +58,7 @@ record ReplicaEnvironment(
         IoThrottle copying,
         ReplicationThrottle throttle,
         IntPredicate isAlive,
+        IntPredicate hasResponsiveDisks,
         BooleanSupplier isAwake,
         FullPeers fullPeers,
         OutOfSpaceReplicas outOfSpace,

@@ -88,9 +88,10 @@ public final class ReplicaHost implements PartitionHost {
         this.directories = directories;
         LogMetrics metrics = new LogMetrics();
         Lanes lanes = new Lanes(config, metrics);
-        this.neighbours = new PeerMonitor(config.nodeId(), config.network(), lanes, config.peerTimeoutMs(), replicas);
-        DecompressionBudget unpacking = new DecompressionBudget(config.unpacking());
         this.disks = new DiskWriters(config, directories, metrics, lanes::wake);
+        this.neighbours = new PeerMonitor(
+                config.nodeId(), config.network(), lanes, config.peerTimeoutMs(), replicas, disks::areResponsive);
+        DecompressionBudget unpacking = new DecompressionBudget(config.unpacking());
         this.environment = new ReplicaEnvironment(
                 config.nodeId(),
                 config.files(),
@@ -107,6 +108,7 @@ public final class ReplicaHost implements PartitionHost {
                 IoThrottle.of(() -> dynamic.catchUpBytesPerSecond()),
                 new ReplicationThrottle(),
                 neighbours::isAlive,
+                neighbours::hasResponsiveDisks,
                 neighbours::isAwake,
                 neighbours.fullPeers(),
                 new OutOfSpaceReplicas(directories, this::reopen),
