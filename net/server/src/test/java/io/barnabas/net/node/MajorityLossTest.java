@@ -66,7 +66,7 @@ class MajorityLossTest {
                 // A majority of the group of before: it would elect a leader, and overrule the third.
                 nodes.start(1);
                 nodes.start(2);
-                await().atMost(TIMEOUT).until(() -> replicaDirectories(nodes, 1) + replicaDirectories(nodes, 2) == 0);
+                await().atMost(TIMEOUT).until(() -> isSetAside(nodes, 1) && isSetAside(nodes, 2));
                 assertThat(leader(admin)).isEqualTo(3);
                 admin.alterPartitionReassignments(
                                 Map.of(PARTITION, Optional.of(new NewPartitionReassignment(List.of(1, 2, 3)))))
@@ -173,9 +173,11 @@ class MajorityLossTest {
                 .get(partition.partition());
     }
 
-    private static long replicaDirectories(LocalNodes nodes, int id) throws Exception {
+    private static boolean isSetAside(LocalNodes nodes, int id) throws Exception {
         try (Stream<Path> entries = Files.list(nodes.config(id).metadataDir().resolve("partitions"))) {
-            return entries.count();
+            return entries.map(entry -> entry.toString().endsWith(".recovered.aside"))
+                    .toList()
+                    .equals(List.of(true));
         }
     }
 }
