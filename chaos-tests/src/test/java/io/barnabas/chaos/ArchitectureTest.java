@@ -65,7 +65,7 @@ class ArchitectureTest {
                         |                 | security.access security.quota (root)
                         | link.control    | kafka mirror link.source link.message client text link.report (root)
                         | link.fetch      | topic kafka mirror link.source config client link.report (root)
-                        | link.status     | kafka config client text link.report
+                        | link.status     | kafka config client text link.report link.source
             topics      | topic           | kafka storage config client (root)
             connections | kafka           | config client telemetry security.access security.login security.quota text
                         |                 | proto frame tls (root) offsets link.report link.message clock

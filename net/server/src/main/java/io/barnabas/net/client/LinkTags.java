@@ -21,5 +21,8 @@ public final class LinkTags {
     /** In a credential of its response: the stored credential. Only users who may alter the cluster get it. */
     public static final int USERS_CREDENTIAL = 10_000;
 
+    /** In Metadata: present to ask which topics were never recovered. In its response: their names, a line for each. */
+    public static final int METADATA_INTACT = 10_000;
+
     private LinkTags() {}
 }

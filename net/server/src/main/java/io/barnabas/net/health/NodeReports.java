@@ -112,7 +112,7 @@ public final class NodeReports {
     }
 
     /** @param leaders the leaders among the replicas, for a response that does not mark them */
-    public static NodeReport read(DescribeLogDirsResponseData response, Map<TopicPartition, Leadership> leaders) {
+    static NodeReport read(DescribeLogDirsResponseData response, Map<TopicPartition, Leadership> leaders) {
         List<Disk> disks = new ArrayList<>();
         Map<TopicPartition, NodeReport.Replica> replicas = new HashMap<>();
         Map<String, ScheduleCondition> schedules = new HashMap<>();

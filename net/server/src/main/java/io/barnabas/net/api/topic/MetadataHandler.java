@@ -19,7 +19,9 @@ import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.ClusterView;
 import io.barnabas.net.kafka.DropConnectionException;
+import io.barnabas.net.kafka.MetadataBarrier;
 import io.barnabas.net.kafka.RequestContext;
+import io.barnabas.net.link.status.IntactTopics;
 import io.barnabas.net.offsets.OffsetsView;
 import io.barnabas.net.security.access.Access;
 import java.util.ArrayList;
@@ -66,11 +68,13 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private final Broker broker;
     private final TopicMutations mutations;
     private final TopicReadiness readiness;
+    private final MetadataBarrier barrier;
 
     public MetadataHandler(Broker broker) {
         this.broker = broker;
         this.mutations = new TopicMutations(broker, 0);
         this.readiness = new TopicReadiness(broker);
+        this.barrier = new MetadataBarrier(broker.quorum());
     }
 
     /** Whether the response has many topics or partitions. */
@@ -99,6 +103,16 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                             + " newer metadata"));
         }
         Map<String, Errors> refused = new HashMap<>();
+        if (IntactTopics.isAskedFor(request)) {
+            return barrier.pass()
+                    .handleAsync(
+                            (_, failure) -> failure == null
+                                    ? IntactTopics.addTo(
+                                            respond(context, request, refused),
+                                            broker.quorum().image())
+                                    : respond(context, request, refused),
+                            context.eventLoop());
+        }
         Access access = context.access();
         boolean mayCreateAll = access.quietly().allowsCluster(Operation.CREATE);
         List<CompletableFuture<?>> creations = new ArrayList<>();

@@ -9,12 +9,13 @@ import io.barnabas.net.link.status.rules.LinkLayout;
 import io.barnabas.net.link.status.rules.LinkStatus;
 import io.barnabas.net.link.status.rules.MirroredBackRule;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,12 +85,21 @@ public final class LinkCheckpoints implements AutoCloseable {
      * @param link the link as it was before the status was taken
      */
     public static CompletableFuture<?> confirmMirroredBack(Broker broker, Link link, LinkStatus status) {
-        List<UUID> topics = MirroredBackRule.topics(broker.quorum().image(), link, status);
-        return topics.isEmpty()
-                ? CompletableFuture.completedFuture(null)
-                : broker.quorum()
-                        .propose(new LinkCommand.ConfirmMirroredBack(link.ref(), topics))
-                        .exceptionally(_ -> null);
+        MetadataImage image = broker.quorum().image();
+        Map<String, UUID> complete = MirroredBackRule.topics(image, link, status).stream()
+                .collect(Collectors.toMap(id -> image.topic(id).orElseThrow().name(), id -> id));
+        if (complete.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return IntactTopics.among(complete.keySet(), link)
+                .thenApply(intact -> complete.entrySet().stream()
+                        .filter(topic -> intact.contains(topic.getKey()))
+                        .map(Map.Entry::getValue)
+                        .toList())
+                .thenCompose(ids -> ids.isEmpty()
+                        ? CompletableFuture.completedFuture(null)
+                        : broker.quorum().propose(new LinkCommand.ConfirmMirroredBack(link.ref(), ids)))
+                .exceptionally(_ -> null);
     }
 
     @Override

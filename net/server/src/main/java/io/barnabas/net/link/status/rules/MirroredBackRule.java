@@ -21,7 +21,7 @@ public final class MirroredBackRule {
 
     private MirroredBackRule() {}
 
-    /** Returns the ids of the topics whose removed records may be erased now. */
+    /** Returns the ids of the topics whose removed offsets are all back. The source must also call them intact. */
     public static List<UUID> topics(MetadataImage image, Link link, LinkStatus status) {
         Set<String> diverged = status.problems().stream()
                 .filter(problem -> problem.kind() == LinkProblem.Kind.DIVERGED)
