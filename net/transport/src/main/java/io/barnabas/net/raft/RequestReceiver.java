@@ -125,6 +125,7 @@ final class RequestReceiver {
 
         @Override
         public void run(RaftServer.Division division) {
+            PromotedListeners.beforeAppend(division);
             give((RaftServerAsynchronousProtocol) division, request).whenComplete((reply, error) -> {
                 frame.handled();
                 if (reply == null) {

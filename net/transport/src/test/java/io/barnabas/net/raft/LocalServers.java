@@ -127,6 +127,11 @@ final class LocalServers implements AutoCloseable {
     }
 
     void start(String id, TextLog log) throws IOException {
+        start(id, log, group);
+    }
+
+    /** Starts a server that assumes these members until its log names others. */
+    void start(String id, TextLog log, RaftGroup members) throws IOException {
         logs.put(id, log);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(group.getPeers().stream()
@@ -134,7 +139,7 @@ final class LocalServers implements AutoCloseable {
                         .filter(peer -> peer.toString().equals(id))
                         .findFirst()
                         .orElseThrow())
-                .setGroup(group)
+                .setGroup(members)
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .setProperties(properties(id))
                 .setParameters(transports.apply(id).parameters())

@@ -18,13 +18,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -151,6 +154,26 @@ class NewGroupTest {
         }
     }
 
+    @Test
+    void aListenerBecomesAVoterWhileItsElectionTimerWaitsForTheLock() throws Exception {
+        try (LocalServers servers = servers(NOTHING)) {
+            servers.start("1");
+            servers.start("2");
+            propose(servers, awaitLeader(servers), "before");
+            RaftPeer listener = RaftPeer.newBuilder(servers.group.getPeer(RaftPeerId.valueOf("3")))
+                    .setStartupRole(RaftPeerRole.LISTENER)
+                    .build();
+            SlowAppends log = new SlowAppends();
+
+            // The first entry of the log names server 3 as a voter.
+            servers.start("3", log, RaftGroup.valueOf(servers.group.getGroupId(), listener));
+
+            await().atMost(Duration.ofSeconds(30)).until(() -> log.lines().contains("before"));
+            assertThat(log.hasBlockedTimer).isTrue();
+            assertThat(servers.division("3").getInfo().isListener()).isFalse();
+        }
+    }
+
     private static boolean succeeds(CompletableFuture<RaftClientReply> request) throws Exception {
         return request.handle((reply, error) -> error == null && reply.isSuccess())
                 .get(60, TimeUnit.SECONDS);
@@ -201,6 +224,36 @@ class NewGroupTest {
     private static void awaitLines(LocalServers servers, String... lines) {
         for (String id : List.of("1", "2", "3")) {
             await().atMost(TIMEOUT).until(() -> servers.lines(id).equals(List.of(lines)));
+        }
+    }
+
+    /** Delays each append to a listener, under the division's lock, until the election timer waits for that lock. */
+    private static final class SlowAppends extends TextLog {
+
+        volatile boolean hasBlockedTimer;
+
+        @Override
+        public SnapshotInfo getLatestSnapshot() {
+            List<String> callers = StackWalker.getInstance()
+                    .walk(frames ->
+                            frames.map(StackWalker.StackFrame::getMethodName).toList());
+            if (callers.containsAll(List.of("checkInconsistentAppendEntries", "getSnapshotIndex")) && isListener()) {
+                String timer = getId() + "@" + getGroupId() + "-FollowerState";
+                await().dontCatchUncaughtExceptions()
+                        .until(() -> Thread.getAllStackTraces().keySet().stream()
+                                .anyMatch(thread ->
+                                        thread.getName().equals(timer) && thread.getState() == Thread.State.BLOCKED));
+                hasBlockedTimer = true;
+            }
+            return super.getLatestSnapshot();
+        }
+
+        private boolean isListener() {
+            try {
+                return getServer().join().getDivision(getGroupId()).getInfo().isListener();
+            } catch (IOException e) {
+                throw new IllegalStateException(e);
+            }
         }
     }
 

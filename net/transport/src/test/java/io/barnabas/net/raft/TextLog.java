@@ -13,7 +13,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 
 /** A state machine that remembers every line it was given, in a file when it is asked for a snapshot. */
-final class TextLog extends LineMachine {
+class TextLog extends LineMachine {
 
     private final CountDownLatch opening;
     private final List<String> lines = new ArrayList<>();
