@@ -100,6 +100,13 @@ class ErasureRuleTest {
         SetAsideLog log = log(generation());
         image = image.withPartition(TOPIC, partition().truncatedTo(0, ++index));
         assertThat(reason(log, NODES)).contains(Reason.REVERSED);
+        image = image.withDeletedTopics(
+                image.deletedTopics().with(RemovedRecords.truncationId(TOPIC, log.generation())));
+        SetAsideLog kept =
+                new SetAsideLog(log.path(), PARTITION, "orders", 0, log.generation(), NOW_MS, Reason.REVERSED, 1);
+        assertThat(reason(kept, NODES))
+                .as("only an earlier truncation is confirmed")
+                .contains(Reason.REVERSED);
     }
 
     @Test

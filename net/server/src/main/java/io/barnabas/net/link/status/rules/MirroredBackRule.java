@@ -77,7 +77,11 @@ public final class MirroredBackRule {
     public static boolean covers(MetadataImage image, SetAsideLog log) {
         return switch (log.reason()) {
             case REVERSED ->
-                image.deletedTopics().contains(RemovedRecords.truncationId(log.partitionId(), log.generation()));
+                image.deletedTopics().contains(RemovedRecords.truncationId(log.partitionId(), log.generation()))
+                        // A whole replica that has missed a later truncation may be of the same generation.
+                        && image.partitionOf(log.partitionId()).stream()
+                                .flatMap(partition -> partition.truncations().stream())
+                                .noneMatch(truncation -> truncation.generation() > log.generation());
             case REPLACED -> image.deletedTopics().contains(log.partitionId());
             default -> false;
         };
