@@ -138,12 +138,15 @@ final class Records {
         }
     }
 
-    /** Deletes all topics, and waits until their files are gone. */
-    static void deleteAll(Machines machines) throws Exception {
+    /** Deletes all topics and the logs that a recovery has set aside, and waits until their files are gone. */
+    static void deleteAll(Machines machines, Operator operator) throws Exception {
         try (Admin admin = new ClusterClient(machines.bootstrap()).admin()) {
             admin.deleteTopics(admin.listTopics().names().get()).all().get();
         }
         await().atMost(Operator.TIMEOUT).ignoreExceptions().until(() -> {
+            for (int node = 1; node <= 3; node++) {
+                operator.type(1, "barnabas set-aside delete --yes --node " + node);
+            }
             try (Stream<Path> files = Files.walk(machines.home(1).getParent(), 5)) {
                 return files.noneMatch(path -> path.endsWith("partition.properties"));
             }

@@ -92,7 +92,7 @@ class RecoveryProceduresTest {
 
     @BeforeEach
     void beginHealthy() throws Exception {
-        Records.deleteAll(machines);
+        Records.deleteAll(machines, operator);
         operator.repeat(STATUS);
         // A node that has lost its disk gets its vote back after it has begun to serve.
         await().atMost(Operator.TIMEOUT)
@@ -227,7 +227,7 @@ class RecoveryProceduresTest {
         assertThat(orders.segmentText(2)).contains("record 0.", "record 19.");
 
         // A broken disk may also be taken out of log.dirs, with the only replica of a partition on it.
-        Records.deleteAll(machines);
+        Records.deleteAll(machines, operator);
         Records single = Records.create(machines, "orders", COUNT, 2);
         moveToDirectory(second);
         machines.stop(2);
@@ -334,6 +334,13 @@ class RecoveryProceduresTest {
 
         assertThat(orders.read()).hasSize(COUNT - 1).doesNotContain(7);
         assertThat(orders.isr()).containsExactly(1, 2, 3);
+
+        await("node 3 keeps the only copy of record 7")
+                .atMost(Operator.TIMEOUT)
+                .until(() -> operator.run("barnabas set-aside list --node 3")
+                        .text()
+                        .contains("recovered without this replica"));
+        operator.run("barnabas set-aside delete orders --yes");
     }
 
     @Test
