@@ -53,7 +53,7 @@ class RandomFilesTest {
     @Test
     void clustersConvergeOnFilesFromAnyState() {
         long first = Seeds.draw();
-        for (long seed = first; seed < first + 15; seed++) {
+        for (long seed = first; seed < first + Seeds.count(15); seed++) {
             random = new SplittableRandom(seed);
             try {
                 check(file(), file());
@@ -111,11 +111,14 @@ class RandomFilesTest {
                     new Resource(Section.QUOTAS, "user:" + name + pick(List.of("", ",client:*", ",client:\\*"))),
                     pick(List.of("produce", "request")),
                     pick(List.of("1048576", "50", "1.125")));
+            String resource = pick(NAMES);
+            // An ACL for a topic with a control character can never match, and is rejected.
+            boolean isTopic = random.nextBoolean() && resource.chars().noneMatch(Character::isISOControl);
             file.acls()
                     .add(new AclBinding(
                             new ResourcePattern(
-                                    pick(List.of(ResourceType.TOPIC, ResourceType.GROUP)),
-                                    pick(NAMES),
+                                    isTopic ? ResourceType.TOPIC : ResourceType.GROUP,
+                                    resource,
                                     pick(List.of(PatternType.LITERAL, PatternType.PREFIXED))),
                             new AccessControlEntry(
                                     pick(List.of("User:", "User:Group:")) + name,
