@@ -48,7 +48,8 @@ class UnansweredBatchesTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        nodes = new LocalNodes(directory, 2);
+        // The producer's metadata requests would create a topic again as soon as it is deleted.
+        nodes = new LocalNodes(directory, 2, Map.of("auto.create.topics.enable", "false"));
         first = new ProduceRelay(nodes, 1);
         second = new ProduceRelay(nodes, 2);
         nodes.startAll();
