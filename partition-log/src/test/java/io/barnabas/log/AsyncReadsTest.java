@@ -113,4 +113,13 @@ class AsyncReadsTest {
 
         assertThat(unavailable).succeedsWithin(TIMEOUT);
     }
+
+    @Test
+    void aRemovalHasEndedWhenTheHostIsClosed() {
+        CompletableFuture<Void> removed = hosts.host(1).remove(partition);
+
+        hosts.stop(1);
+
+        assertThat(removed).succeedsWithin(TIMEOUT);
+    }
 }

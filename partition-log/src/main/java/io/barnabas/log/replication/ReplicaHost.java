@@ -52,6 +52,9 @@ public final class ReplicaHost implements PartitionHost {
     private static final int COPY_THREADS = 2;
     private static final long RESIGN_TIMEOUT_MS = 3_000;
 
+    /** How long closing waits for work on files that has begun. The disk may hang. */
+    private static final long CLOSE_TIMEOUT_MS = 5_000;
+
     private final PartitionHostConfig config;
     private final LogDirectories directories;
     private final ReplicaEnvironment environment;
@@ -543,6 +546,7 @@ public final class ReplicaHost implements PartitionHost {
         environment.outOfSpace().awaitAttempts();
         environment.tier().close();
         chores.close();
+        awaitTurns();
         moves.close();
         neighbours.close();
         ReplicaShutdown.run(replicas.values());
@@ -550,11 +554,30 @@ public final class ReplicaHost implements PartitionHost {
         making.shutdown();
         copier.shutdown();
         blocking.shutdown();
+        awaitEnd(making);
+        awaitEnd(blocking);
         try {
             config.network().close();
             directories.close();
         } catch (IOException e) {
             LOG.warn("closing failed; the next start recovers the remaining state", e);
+        }
+    }
+
+    /** Lets creations and removals finish while the directories are open. */
+    private void awaitTurns() {
+        CompletableFuture.allOf(turns.values().toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    private static void awaitEnd(ExecutorService threads) {
+        try {
+            if (!threads.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                LOG.warn("closing the log directories although work on their files has not ended");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }
