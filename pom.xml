@@ -721,7 +721,7 @@
         <excluded.tests/>
       </properties>
     </profile>
-    <!-- The second tier: tests that start nodes or quorums, and the searches with their full bounds. -->
+    <!-- The second tier: tests that start nodes or quorums or take many seconds, and the searches with their full bounds. -->
     <profile>
       <id>cluster</id>
       <properties>

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A replica whose disk or files are bad stops and says why; its node, its other replicas and its peers go on. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("cluster")
 class BrokenReplicaTest {
 
     private static final LogConfig SMALL = LogConfig.DEFAULT.with(new LogConfig.Segments(600, 60_000, 100));
@@ -272,7 +273,6 @@ class BrokenReplicaTest {
     }
 
     @Test
-    @Tag("cluster")
     void aLeaderWhoseBackgroundSyncHangsResigns() throws Exception {
         List<DiskFaults> disks = List.of(new DiskFaults(), new DiskFaults(), new DiskFaults());
         try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.ASYNC, id -> disks.get(id - 1))) {
@@ -297,7 +297,6 @@ class BrokenReplicaTest {
 
     @ParameterizedTest
     @CsvSource({"3, 1", "1, 3"})
-    @Tag("cluster")
     void aLeaderWhoseBackgroundSyncHangsStaysIfTheOthersCannotCommit(int hungDisks, int minInsync) throws Exception {
         List<DiskFaults> disks = List.of(new DiskFaults(), new DiskFaults(), new DiskFaults());
         try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.ASYNC, id -> disks.get(id - 1))) {

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Votes take longer than a candidate waits for them at first, as on overloaded machines or over long distances. */
+@Tag("cluster")
 class SlowElectionTest {
 
     @TempDir

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The followers commit records that wait for the disk of their leader, node 1. */
+@Tag("cluster")
 class SlowLeaderDiskTest {
 
     private static final Duration DEADLINE = Duration.ofMinutes(1);

@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The ways in which tiered storage loses records or stops for good, most of them met by users of other brokers. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("cluster")
 class TieredFaultsTest {
     @TempDir
     Path directory;

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A bucket that loses or damages objects: absence proves nothing, and no copy is deleted before its replacement is checked. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("cluster")
 class TieredLossTest {
     private static final LogConfig BACKED_UP = CONFIG.with(new LogConfig.Tiering(DIRECTORY, true, -1, -1));
 

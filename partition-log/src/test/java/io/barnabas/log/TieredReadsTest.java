@@ -25,6 +25,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A log that is partly in the object store answers as one that is all local. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("cluster")
 class TieredReadsTest {
     static final ProducerContext IN_TRANSACTION = new ProducerContext() {
         @Override

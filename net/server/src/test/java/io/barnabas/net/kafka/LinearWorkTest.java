@@ -43,6 +43,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** However a client chooses the elements of a request's lists, the work for it grows as their number does. */
+@Tag("cluster")
 class LinearWorkTest {
 
     private static final int PARTITIONS = 100;

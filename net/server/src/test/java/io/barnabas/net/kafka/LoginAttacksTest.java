@@ -51,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Attacks on a listener that requires a login: the attackers do not get in, and a logged-in user does not notice. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("cluster")
 class LoginAttacksTest {
 
     private static final String PASSWORD = "secret";

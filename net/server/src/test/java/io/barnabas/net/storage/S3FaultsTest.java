@@ -27,6 +27,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The S3 store against a server that gives scripted answers. */
 @ExtendWith(MadeUpCredentials.class)
+@Tag("cluster")
 class S3FaultsTest {
     private static final String STORED = "200 OK\r\nETag: \"1\"\r\nContent-Length: 0\r\n\r\n";
 

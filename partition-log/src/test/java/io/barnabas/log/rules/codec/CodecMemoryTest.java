@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CodecMemoryTest {
@@ -25,6 +26,7 @@ class CodecMemoryTest {
     }
 
     @Test
+    @Tag("cluster")
     void aWindowCountsAsFarAsItIsFilled() throws Exception {
         byte[] bytes = new byte[40 * MB];
         ByteBuffer usual = packed(Compression.zstd().level(3).build(), bytes);

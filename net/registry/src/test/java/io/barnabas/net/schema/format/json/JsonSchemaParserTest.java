@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -172,6 +173,7 @@ class JsonSchemaParserTest {
     }
 
     @Test
+    @Tag("cluster")
     void staysWithinTheStackOfANode() throws Exception {
         FutureTask<Void> checks = new FutureTask<>(() -> {
             assertThat(accepts(parse("{'items':{'$ref':'#'}}"), "[".repeat(199) + "]".repeat(199)))
