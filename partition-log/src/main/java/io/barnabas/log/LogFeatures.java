@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
  * @param filesOnFirstWrite whether a replica may have no files until its first batch is written
  * @param keyFilters whether segments may have key filters, on the disks and in the remote storage
  * @param formerBatches whether snapshots may have the last batches of each producer under former leaders
+ * @param highWatermarks whether recovery points may have the high watermark
  */
 public record LogFeatures(
         boolean recoveryPoints,
@@ -19,9 +20,10 @@ public record LogFeatures(
         BooleanSupplier roundFrames,
         BooleanSupplier filesOnFirstWrite,
         BooleanSupplier keyFilters,
-        BooleanSupplier formerBatches) {
+        BooleanSupplier formerBatches,
+        BooleanSupplier highWatermarks) {
 
     /** The features of the newest level. */
     public static final LogFeatures ALL =
-            new LogFeatures(true, () -> true, () -> true, () -> true, () -> true, () -> true);
+            new LogFeatures(true, () -> true, () -> true, () -> true, () -> true, () -> true, () -> true);
 }

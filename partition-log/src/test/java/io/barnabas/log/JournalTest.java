@@ -100,6 +100,25 @@ class JournalTest {
     }
 
     @Test
+    void aReplicaKnowsItsHighWatermarkWithoutASnapshot() throws Exception {
+        try (LocalHosts pair = new LocalHosts(directory.resolve("pair"), 2, FlushMode.SYNC)) {
+            UUID shared = pair.create("t", LogConfig.DEFAULT);
+            pair.leader(shared).append(Batches.of("a", "b"), Acks.MAJORITY).get();
+            await().until(() ->
+                    pair.host(NODE).replica(shared).orElseThrow().offsets().highWatermark() == 2);
+            pair.stop(2);
+            pair.stop(NODE);
+            // A crash leaves no snapshot of so small a log.
+            Files.delete(logOf(pair, shared).resolve("00000000000000000002.snapshot"));
+
+            pair.start(NODE);
+
+            assertThat(pair.host(NODE).replica(shared).orElseThrow().offsets().highWatermark())
+                    .isEqualTo(2);
+        }
+    }
+
+    @Test
     void afterACleanStopTheJournalIsNotNeeded() throws Exception {
         hosts.stop(NODE);
         TestFolders.delete(journal());

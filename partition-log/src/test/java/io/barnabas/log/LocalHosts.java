@@ -151,7 +151,8 @@ final class LocalHosts implements AutoCloseable {
                         () -> haveRecoveryPoints,
                         () -> haveRecoveryPoints && filesOnFirstWrite,
                         () -> keyFilters,
-                        () -> true)));
+                        () -> true,
+                        () -> haveRecoveryPoints)));
         running.put(id, host);
         return host;
     }

@@ -281,11 +281,18 @@ final class LogWriter implements DiskLog {
         if (changing.tryLock()) {
             try {
                 if (isUsable()) {
+                    noteHighWatermark();
                     setting.recoveryPoint().keepUp();
                 }
             } finally {
                 changing.unlock();
             }
+        }
+    }
+
+    private void noteHighWatermark() {
+        if (setting.features().highWatermarks().getAsBoolean()) {
+            setting.recoveryPoint().committed(owner.highWatermark());
         }
     }
 
@@ -330,6 +337,7 @@ final class LogWriter implements DiskLog {
             try {
                 if (failure == null) {
                     files.perform(rest);
+                    noteHighWatermark();
                     if (syncOnly) {
                         files.syncToEnd();
                     } else {

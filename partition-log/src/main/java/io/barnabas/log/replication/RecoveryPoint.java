@@ -67,6 +67,7 @@ final class RecoveryPoint {
                 .clearStartOffset()
                 .clearEndOffset()
                 .clearHasAborted()
+                .clearHighWatermark()
                 .build()
                 .toByteArray();
     }
@@ -79,6 +80,25 @@ final class RecoveryPoint {
     /** The offset up to which the log was durable as last written; it may have grown since. */
     long endOffset() {
         return written.getEndOffset();
+    }
+
+    /**
+     * Returns the stored high watermark of a log that was opened. A leader's can lie beyond its own log after a crash. It is then
+     * lowered durably, so that it does not cover the records that are appended next.
+     */
+    long recoverHighWatermark(long logEndOffset) throws IOException {
+        if (reached.getHighWatermark() > logEndOffset) {
+            reached = reached.toBuilder().setHighWatermark(logEndOffset).build();
+            await(write());
+        }
+        return reached.getHighWatermark();
+    }
+
+    /** Notes the high watermark, which is stored with the next write. */
+    void committed(long highWatermark) {
+        if (highWatermark > reached.getHighWatermark()) {
+            reached = reached.toBuilder().setHighWatermark(highWatermark).build();
+        }
     }
 
     /** Whether the log had a file of aborted transactions. */
@@ -131,6 +151,7 @@ final class RecoveryPoint {
         reached = reached.toBuilder()
                 .setStartOffset(Math.min(endOffset, reached.getStartOffset()))
                 .setEndOffset(Math.min(endOffset, reached.getEndOffset()))
+                .setHighWatermark(Math.min(endOffset, reached.getHighWatermark()))
                 .setTruncations(reached.getTruncations() + 1)
                 .build();
         await(write());

@@ -1,6 +1,7 @@
 package io.barnabas.log.replication;
 
 import io.barnabas.log.FlushMode;
+import io.barnabas.log.LogFeatures;
 import io.barnabas.log.LostDataException;
 import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.compact.CleanableLog;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -58,7 +58,7 @@ final class ReplicaLog implements Closeable {
      * @param directory the directory of the segments
      * @param incarnation the incarnation of the replica
      * @param recoveryPoint what is known of the log outside of its directory
-     * @param storesFormerBatches whether the feature level lets snapshots have the batches of former leaders
+     * @param features the formats that the log may write
      * @param disk runs writes and syncs
      */
     record Setting(
@@ -70,7 +70,7 @@ final class ReplicaLog implements Closeable {
             IndexSink index,
             FlushMode flushMode,
             LongSupplier producerIdleMs,
-            BooleanSupplier storesFormerBatches,
+            LogFeatures features,
             DiskWriter disk,
             LongSupplier clockMs,
             LogMetrics metrics) {
@@ -132,7 +132,7 @@ final class ReplicaLog implements Closeable {
     /**
      * A log that was opened.
      *
-     * @param highWatermark the one in the newest snapshot; it may have advanced since
+     * @param highWatermark the one that was stored last; it may have advanced since
      */
     record Opened(ReplicaLog log, long highWatermark) {}
 
@@ -198,7 +198,8 @@ final class ReplicaLog implements Closeable {
             ProducerLedger producers = LogReplay.of(snapshot, segments, aborted, setting.clockMs());
             ReplicaLog opened = new ReplicaLog(setting, segments, start, aborted, producers, owner);
             RecoveryPoint.await(opened.files.synced(segments.logEndOffset()));
-            return new Opened(opened, snapshot.highWatermark());
+            return new Opened(
+                    opened, Math.max(snapshot.highWatermark(), known.recoverHighWatermark(segments.logEndOffset())));
         } catch (IOException | RuntimeException e) {
             segments.close();
             throw e;
@@ -269,7 +270,9 @@ final class ReplicaLog implements Closeable {
         return new ProducerSnapshot(
                 endOffset,
                 owner.highWatermark(),
-                setting.storesFormerBatches().getAsBoolean() ? producers.copy() : producers.withoutFormerBatches());
+                setting.features().formerBatches().getAsBoolean()
+                        ? producers.copy()
+                        : producers.withoutFormerBatches());
     }
 
     /**

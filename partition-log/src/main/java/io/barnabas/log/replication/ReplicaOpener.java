@@ -207,7 +207,7 @@ final class ReplicaOpener {
                         directories.index(id, root),
                         config.flushMode(),
                         () -> dynamic.get().producerIdleMs(),
-                        config.features().formerBatches(),
+                        config.features(),
                         environment.disks().of(id),
                         environment.clockMs(),
                         environment.metrics()),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.FlushMode;
+import io.barnabas.log.LogFeatures;
 import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.journal.DiskThreads;
 import io.barnabas.log.journal.DiskWriter;
@@ -322,7 +323,7 @@ final class JournalSimulation {
                     IndexSink.NONE,
                     FlushMode.SYNC,
                     () -> Long.MAX_VALUE,
-                    () -> true,
+                    LogFeatures.ALL,
                     writer,
                     () -> 0,
                     metrics);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -84,5 +85,27 @@ class RecoveryPointTest {
         point.cut(4);
         assertThat(writes).extracting(Write::endOffset).containsExactly(9L, 9L, 4L);
         assertThat(point.endOffset()).isEqualTo(4);
+    }
+
+    @Test
+    void theHighWatermarkNeverCoversOffsetsThatAreWrittenAgain() throws IOException {
+        AtomicReference<byte[]> disk = new AtomicReference<>(RecoveryPoint.NOTHING);
+        RecoveryPoint running = readFrom(disk);
+        running.committed(10);
+        running.keepUp();
+        assertThat(readFrom(disk).recoverHighWatermark(12)).isEqualTo(10);
+
+        assertThat(readFrom(disk).recoverHighWatermark(8)).isEqualTo(8);
+        assertThat(readFrom(disk).recoverHighWatermark(12)).isEqualTo(8);
+
+        readFrom(disk).cut(5);
+        assertThat(readFrom(disk).recoverHighWatermark(12)).isEqualTo(5);
+    }
+
+    private static RecoveryPoint readFrom(AtomicReference<byte[]> disk) throws IOException {
+        return RecoveryPoint.read(Optional.of(disk.get()), bytes -> {
+            disk.set(bytes);
+            return CompletableFuture.completedFuture(null);
+        });
     }
 }

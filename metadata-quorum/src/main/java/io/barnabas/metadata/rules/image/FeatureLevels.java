@@ -68,6 +68,8 @@ public final class FeatureLevels {
         RETURNING_DISKS(9, "replicas that resume when a missing disk returns"),
         /** Producer snapshots have each producer's last batches under former leaders. */
         FORMER_BATCHES(9, "detection of duplicates across a leader change followed by a restart"),
+        /** Recovery points have the high watermark, which earlier releases would not lower when they truncate a log. */
+        STORED_HIGH_WATERMARKS(9, "high watermarks that survive a crash"),
         /** A move of the balancer can change its target, where earlier releases can only revert all of it. */
         PARTIAL_MOVES(9, "moves that continue when one of their new replicas fails"),
         /** Earlier releases would skip a stored record whose delay has a fraction of a millisecond. */

@@ -273,7 +273,8 @@ public final class DataDirectory implements AutoCloseable {
                 () -> has(Feature.ROUND_FRAMES),
                 () -> has(Feature.FILES_ON_FIRST_WRITE),
                 () -> has(Feature.KEY_FILTERS),
-                () -> has(Feature.FORMER_BATCHES));
+                () -> has(Feature.FORMER_BATCHES),
+                () -> has(Feature.STORED_HIGH_WATERMARKS));
     }
 
     private boolean has(Feature feature) {
