@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The steps after which a node runs exactly the replicas that the metadata gives it.
@@ -100,7 +101,7 @@ public record ReconcilePlan(List<Action> actions) {
             boolean runs = local.running().contains(id);
             PartitionSpec told = local.told().get(id);
             if (own.isPresent()) {
-                specs.of(id, own.get())
+                specs.of(id, own.get(), usedEpoch(own.get(), told))
                         .filter(spec -> !runs || !spec.equals(told))
                         .ifPresent(spec -> additions.add(new Action.Add(spec)));
             } else if (runs || told != null) {
@@ -109,6 +110,16 @@ public record ReconcilePlan(List<Action> actions) {
         }
         removals.addAll(additions);
         return new ReconcilePlan(removals);
+    }
+
+    /**
+     * Returns the leader epoch that later elections must exceed. A replica that has just been opened may be on an outdated disk,
+     * and would use an epoch again. One that runs learns of elections from its peers, so they cause no step.
+     */
+    private static int usedEpoch(PartitionInfo partition, @Nullable PartitionSpec told) {
+        return Math.max(
+                partition.recovery().map(PartitionInfo.Recovery::epoch).orElse(0),
+                told == null ? partition.leaderEpoch() : told.epoch());
     }
 
     /** Whether two images differ in something that the plan for any partition may depend on. */
@@ -142,7 +153,7 @@ public record ReconcilePlan(List<Action> actions) {
         }
 
         /** Returns nothing while the address of another replica's node is not known. */
-        Optional<PartitionSpec> of(UUID id, PartitionInfo partition) {
+        Optional<PartitionSpec> of(UUID id, PartitionInfo partition, int usedEpoch) {
             List<PartitionSpec.Peer> known = peers.computeIfAbsent(partition.replicas(), this::peers);
             if (known.size() < partition.replicas().size()) {
                 return Optional.empty();
@@ -160,7 +171,7 @@ public record ReconcilePlan(List<Action> actions) {
                     known,
                     members.computeIfAbsent(partition.members(), ReconcilePlan::members),
                     firstLeader == PartitionInfo.NO_LEADER ? OptionalInt.empty() : OptionalInt.of(firstLeader),
-                    partition.recovery().map(PartitionInfo.Recovery::epoch).orElse(0),
+                    usedEpoch,
                     partition.needsRepairFromBucket()
                             ? config.with(config.tiering().needingRepair())
                             : config,

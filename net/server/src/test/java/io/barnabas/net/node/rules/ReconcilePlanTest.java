@@ -73,6 +73,18 @@ class ReconcilePlanTest {
     }
 
     @Test
+    void onlyAReplicaOpenedFromDiskIsToldOfEarlierElections() {
+        cluster(3);
+        createTopic();
+        image = image.withPartition(
+                TOPIC, image.partitionOf(FIRST).orElseThrow().withLeader(1, 7));
+
+        Action.Add told = (Action.Add) plan(2, local(Set.of(FIRST), Map.of())).getFirst();
+        assertThat(told.spec().epoch()).isEqualTo(7);
+        assertThat(plan(2, local(Set.of(FIRST), Map.of(FIRST, spec(0, 1, 2))))).isEmpty();
+    }
+
+    @Test
     void aReplicaThatStoppedRunningIsAddedAgain() {
         cluster(3);
         createTopic();
