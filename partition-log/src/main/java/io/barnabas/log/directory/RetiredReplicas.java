@@ -1,8 +1,10 @@
 package io.barnabas.log.directory;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.directory.ReplicaStates.Item;
 import io.barnabas.log.journal.JournaledWrite;
+import io.barnabas.log.proto.DurableLog;
 import io.barnabas.log.proto.StoredReplica;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,6 +23,7 @@ import org.slf4j.LoggerFactory;
 record RetiredReplicas(LogDirectory directory, SetAsideStore store) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RetiredReplicas.class);
+    private static final byte[] NOTHING = {};
 
     /** Sets aside a replica's directory, a stray one, or the copy of a move. The stored state must not be removed before. */
     void setAside(UUID partitionId, Path files, Optional<PartitionProperties> name) throws IOException {
@@ -35,18 +38,29 @@ record RetiredReplicas(LogDirectory directory, SetAsideStore store) {
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("{} is set aside without the name of its topic: {}", files, e.toString());
         }
-        store.add(files, partitionId, generation(partitionId), SetAsideLog.Reason.UNCONFIRMED);
+        StoredReplica state = StoredReplica.getDefaultInstance();
+        long highWatermark = 0;
+        try {
+            state = StoredReplica.parseFrom(read(partitionId, Item.STATE).orElse(NOTHING));
+            highWatermark = DurableLog.parseFrom(
+                            read(partitionId, Item.RECOVERY_POINT).orElse(NOTHING))
+                    .getHighWatermark();
+        } catch (InvalidProtocolBufferException e) {
+            LOG.warn("{} is set aside without its Raft state: {}", files, e.toString());
+        }
+        store.add(
+                files,
+                partitionId,
+                state.getMembers().getGeneration(),
+                committed(state, highWatermark),
+                SetAsideLog.Reason.UNCONFIRMED);
     }
 
-    private long generation(UUID partitionId) throws IOException {
-        Optional<byte[]> state = read(partitionId, Item.STATE);
-        try {
-            return state.isEmpty()
-                    ? 0
-                    : StoredReplica.parseFrom(state.get()).getMembers().getGeneration();
-        } catch (InvalidProtocolBufferException e) {
-            return 0;
-        }
+    private static Optional<EpochEnd> committed(StoredReplica state, long highWatermark) {
+        return state.getHistoryList().reversed().stream()
+                .filter(start -> start.getEpoch() >= 0 && start.getOffset() < highWatermark)
+                .findFirst()
+                .map(start -> new EpochEnd(start.getEpoch(), highWatermark));
     }
 
     private Optional<byte[]> read(UUID partitionId, Item item) throws IOException {

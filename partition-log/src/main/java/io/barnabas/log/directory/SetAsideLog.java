@@ -1,6 +1,8 @@
 package io.barnabas.log.directory;
 
+import io.barnabas.log.PartitionReplica.EpochEnd;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -9,6 +11,7 @@ import java.util.UUID;
  * @param path a directory with the layout of a replica's, and perhaps with the file {@link #JOURNALED}
  * @param topic the topic's name, or the partition id if the name was lost
  * @param generation the last generation of members that the replica is known to have stored; 0 if none is known
+ * @param committed the end of the records that the replica knew to be committed, and the leader epoch of the last one
  * @param timeMs when the files were set aside; unique on a node
  */
 public record SetAsideLog(
@@ -17,6 +20,7 @@ public record SetAsideLog(
         String topic,
         int partition,
         long generation,
+        Optional<EpochEnd> committed,
         long timeMs,
         Reason reason,
         long sizeInBytes) {

@@ -1,5 +1,6 @@
 package io.barnabas.log.directory;
 
+import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.directory.SetAsideLog.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,15 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The logs that a node has set aside, as directories {@code partitions/PARTITION-ID.GENERATION.TIME.REASON.aside}. Every
- * change is one rename, so it is atomic and needs no space on a full disk. Earlier releases ignore these directories.
+ * The logs that a node has set aside, as directories {@code partitions/PARTITION-ID.GENERATION[.EPOCH-OFFSET].TIME.REASON.aside}.
+ * Every change is one rename, so it is atomic and needs no space on a full disk. Earlier releases ignore these directories.
  */
 public final class SetAsideStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(SetAsideStore.class);
 
     private static final Pattern NAME = Pattern.compile(
-            "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})\\.(\\d{1,18})\\.(\\d{1,18})\\.(\\w+)\\.aside");
+            "(?<id>\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})\\.(?<generation>\\d{1,18})"
+                    + "(?:\\.(?<epoch>\\d{1,10})-(?<offset>\\d{1,19}))?\\.(?<time>\\d{1,18})\\.(?<reason>\\w+)\\.aside");
 
     private final Map<String, SetAsideLog> logs = new ConcurrentHashMap<>();
     private final AtomicLong lastTimeMs = new AtomicLong();
@@ -55,8 +57,10 @@ public final class SetAsideStore {
      * Sets a directory in {@code partitions/} aside, durably. One without records is deleted instead.
      *
      * @param generation as {@link SetAsideLog#generation}
+     * @param committed as {@link SetAsideLog#committed}
      */
-    public void add(Path files, UUID partitionId, long generation, Reason reason) throws IOException {
+    public void add(Path files, UUID partitionId, long generation, Optional<EpochEnd> committed, Reason reason)
+            throws IOException {
         if (!Files.exists(files)) {
             return;
         }
@@ -65,7 +69,7 @@ public final class SetAsideStore {
             return;
         }
         long timeMs = lastTimeMs.updateAndGet(last -> Math.max(last + 1, System.currentTimeMillis()));
-        rename(files, name(partitionId, Math.max(0, generation), timeMs, reason));
+        rename(files, name(partitionId, Math.max(0, generation), committed, timeMs, reason));
     }
 
     /** Returns a path beside a replica's directory at which to prepare files for {@link #add}. A restart deletes it. */
@@ -77,7 +81,7 @@ public final class SetAsideStore {
     public synchronized void setReason(String id, Reason reason) throws IOException {
         SetAsideLog log = logs.get(id);
         if (log != null && log.reason() != reason) {
-            rename(log.path(), name(log.partitionId(), log.generation(), log.timeMs(), reason));
+            rename(log.path(), name(log.partitionId(), log.generation(), log.committed(), log.timeMs(), reason));
         }
     }
 
@@ -94,9 +98,12 @@ public final class SetAsideStore {
         return true;
     }
 
-    private static String name(UUID partitionId, long generation, long timeMs, Reason reason) {
-        return partitionId + "." + generation + "." + timeMs + "."
-                + reason.name().toLowerCase(Locale.ROOT) + ".aside";
+    private static String name(
+            UUID partitionId, long generation, Optional<EpochEnd> committed, long timeMs, Reason reason) {
+        return partitionId + "." + generation
+                + committed
+                        .map(end -> "." + end.leaderEpoch() + "-" + end.endOffset())
+                        .orElse("") + "." + timeMs + "." + reason.name().toLowerCase(Locale.ROOT) + ".aside";
     }
 
     private void rename(Path files, String name) throws IOException {
@@ -109,16 +116,18 @@ public final class SetAsideStore {
         if (!name.matches()) {
             return;
         }
-        UUID partitionId = UUID.fromString(name.group(1));
+        UUID partitionId = UUID.fromString(name.group("id"));
         SetAsideLog log = new SetAsideLog(
                 path,
                 partitionId,
                 topicOf(path).orElse(partitionId.toString()),
                 (int) partitionId.getLeastSignificantBits(),
-                Long.parseLong(name.group(2)),
-                Long.parseLong(name.group(3)),
+                Long.parseLong(name.group("generation")),
+                Optional.ofNullable(name.group("epoch"))
+                        .map(epoch -> new EpochEnd(Integer.parseInt(epoch), Long.parseLong(name.group("offset")))),
+                Long.parseLong(name.group("time")),
                 Arrays.stream(Reason.values())
-                        .filter(reason -> reason.name().equalsIgnoreCase(name.group(4)))
+                        .filter(reason -> reason.name().equalsIgnoreCase(name.group("reason")))
                         .findFirst()
                         .orElse(Reason.UNLISTED),
                 recordBytes(path).orElse(0L));

@@ -16,6 +16,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
@@ -80,7 +81,7 @@ record TruncatedRecords(Path root, ReplicaLog log, long offset, boolean isReset)
             writeLog(Files.createDirectories(draft.resolve(LocalReplica.LOG_DIRECTORY)));
             new PartitionProperties(replica.topic(), replica.partition()).write(draft);
             syncAll(draft);
-            store.add(draft, replica.partitionId(), generation, reason);
+            store.add(draft, replica.partitionId(), generation, Optional.empty(), reason);
         } finally {
             Utils.delete(draft.toFile());
         }

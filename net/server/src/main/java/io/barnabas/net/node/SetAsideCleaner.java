@@ -4,27 +4,18 @@ import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.directory.SetAsideLog.Reason;
 import io.barnabas.log.directory.SetAsideStore;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.client.ReplicaCondition;
-import io.barnabas.net.health.NodeReports;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.node.rules.ErasureRule;
+import io.barnabas.net.node.rules.ErasureRule.LeaderReport;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,9 +51,12 @@ final class SetAsideCleaner {
                         ? checksAll || !log.isReported(nowMs)
                         : checksAll && decide(log, Map.of(), nowMs).isEmpty())
                 .toList();
-        Map<UUID, Set<Integer>> holders = askLeaders(undecided);
+        SetAsideSurvey asked =
+                new SetAsideSurvey(broker.peers(), broker.quorum().image(), TIMEOUT);
+        succeeds(asked.ask(undecided));
+        Map<SetAsideLog, LeaderReport> reports = asked.received();
         // A leader that a recovery has deposed still answers, so the metadata must be newer than the answers.
-        if (undecided.stream().allMatch(log -> decide(log, holders, nowMs).equals(Optional.of(log.reason())))
+        if (undecided.stream().allMatch(log -> decide(log, reports, nowMs).equals(Optional.of(log.reason())))
                 || !catchUp()) {
             return;
         }
@@ -70,14 +64,14 @@ final class SetAsideCleaner {
             if (Thread.currentThread().isInterrupted()) {
                 return;
             }
-            apply(log, decide(log, holders, nowMs));
+            apply(log, decide(log, reports, nowMs));
         }
     }
 
-    private Optional<Reason> decide(SetAsideLog log, Map<UUID, Set<Integer>> holders, long nowMs) {
+    private Optional<Reason> decide(SetAsideLog log, Map<SetAsideLog, LeaderReport> reports, long nowMs) {
         return ErasureRule.reasonToKeep(
                 log,
-                holders.getOrDefault(log.partitionId(), Set.of()),
+                reports.getOrDefault(log, LeaderReport.NONE),
                 broker.quorum().image(),
                 nowMs);
     }
@@ -97,43 +91,6 @@ final class SetAsideCleaner {
         } catch (IOException e) {
             LOG.warn("cannot erase or rename {}, and will retry: {}", log.path(), e.toString());
         }
-    }
-
-    /** Returns the voters with all committed records, by partition id, without the partitions whose leader does not answer. */
-    private Map<UUID, Set<Integer>> askLeaders(List<SetAsideLog> logs) {
-        MetadataImage image = broker.quorum().image();
-        Map<NodeInfo, Map<TopicPartition, UUID>> byLeader = new HashMap<>();
-        for (SetAsideLog log : logs) {
-            UUID id = log.partitionId();
-            image.partitionOf(id)
-                    .flatMap(partition -> image.node(partition.leader()))
-                    .filter(leader -> !leader.fenced())
-                    .ifPresent(leader -> byLeader.computeIfAbsent(leader, _ -> new HashMap<>())
-                            .put(
-                                    new TopicPartition(
-                                            image.topicOf(id).orElseThrow().name(), log.partition()),
-                                    id));
-        }
-        Map<UUID, Set<Integer>> holders = new ConcurrentHashMap<>();
-        succeeds(CompletableFuture.allOf(byLeader.entrySet().stream()
-                .map(led -> ask(led.getKey(), led.getValue(), holders))
-                .toArray(CompletableFuture[]::new)));
-        return Map.copyOf(holders);
-    }
-
-    private CompletableFuture<Void> ask(
-            NodeInfo leader, Map<TopicPartition, UUID> ids, Map<UUID, Set<Integer>> holders) {
-        return broker.peers()
-                .ask(leader, ReplicaCondition.FIRST_VERSION, ReplicaCondition.request(ids.keySet()), TIMEOUT)
-                .thenAccept(answer -> ((DescribeLogDirsResponseData) answer)
-                        .results().stream()
-                                .flatMap(directory -> directory.topics().stream())
-                                .forEach(topic -> topic.partitions().forEach(replica -> {
-                                    UUID id = ids.get(new TopicPartition(topic.name(), replica.partitionIndex()));
-                                    if (id != null && !replica.isFutureKey()) {
-                                        holders.put(id, NodeReports.holders(replica));
-                                    }
-                                })));
     }
 
     private boolean catchUp() {

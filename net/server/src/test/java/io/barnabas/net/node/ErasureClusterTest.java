@@ -91,6 +91,61 @@ class ErasureClusterTest {
         }
     }
 
+    @Test
+    void aReplacedReplicaIsKeptIfAnOutdatedDiskHasMadeTheOthersLoseItsRecords() throws Exception {
+        Map<String, String> settings = Map.of("balance.mode", "off", "replica.lag.time.max.ms", "600000");
+        try (LocalNodes nodes = new LocalNodes(directory, 3, 1, settings);
+                Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrap()))) {
+            nodes.startAll();
+            admin.createTopics(List.of(new NewTopic(ONLY.topic(), Map.of(0, List.of(3, 2, 1)))
+                            .configs(Map.of("min.insync.replicas", "3"))))
+                    .all()
+                    .get();
+            nodes.produce(ONLY, 0, 3);
+            nodes.stopAll();
+            for (int node : List.of(1, 2)) {
+                copy(nodes.config(node).metadataDir(), directory.resolve("snapshot-" + node));
+            }
+            nodes.startAll();
+            nodes.produce(ONLY, 3, 6);
+            nodes.stopAll();
+            for (int node : List.of(1, 2)) {
+                for (String name : List.of("partitions", "replicas", "journal")) {
+                    Path files = nodes.config(node).metadataDir().resolve(name);
+                    Utils.delete(files.toFile());
+                    Files.move(directory.resolve("snapshot-" + node).resolve(name), files);
+                }
+            }
+            nodes.start(1, 2);
+
+            admin.alterPartitionReassignments(Map.of(ONLY, Optional.of(new NewPartitionReassignment(List.of(1, 2)))))
+                    .all()
+                    .get();
+            await().atMost(TIMEOUT)
+                    .until(() -> admin.listPartitionReassignments()
+                            .reassignments()
+                            .get()
+                            .isEmpty());
+            assertThat(nodes.readAll(ONLY)).containsExactly("v0", "v1", "v2");
+
+            nodes.start(3);
+
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(replicasIn(nodes.config(3).metadataDir()))
+                            .singleElement()
+                            .asString()
+                            .endsWith(".diverged.aside"));
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+    }
+
     private static List<Path> replicasIn(Path data) throws IOException {
         try (Stream<Path> entries = Files.list(data.resolve("partitions"))) {
             return entries.toList();

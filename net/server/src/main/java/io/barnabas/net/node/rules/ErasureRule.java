@@ -1,5 +1,6 @@
 package io.barnabas.net.node.rules;
 
+import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.directory.SetAsideLog.Reason;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
@@ -28,6 +29,17 @@ public final class ErasureRule {
     private ErasureRule() {}
 
     /**
+     * What a partition's leader has reported since a log was set aside.
+     *
+     * @param holders the nodes of the voters that have every committed record
+     * @param epochEnd where the epoch of {@link SetAsideLog#committed} ends in the leader's log
+     */
+    public record LeaderReport(Set<Integer> holders, Optional<EpochEnd> epochEnd) {
+        /** No leader has answered. */
+        public static final LeaderReport NONE = new LeaderReport(Set.of(), Optional.empty());
+    }
+
+    /**
      * Whether the topic of a partition is known to have been deleted.
      *
      * @param seenAs the topic's name, if this process has seen the topic in the metadata. Below the feature level that lists
@@ -46,12 +58,9 @@ public final class ErasureRule {
     /**
      * Returns why a log must stay set aside; empty if it may be erased.
      *
-     * @param holders the nodes of the voters that have every committed record, as the leader has reported since the log was
-     *     set aside; none if no leader has answered
      * @param image has every change that was committed before the leader answered
      */
-    public static Optional<Reason> reasonToKeep(
-            SetAsideLog log, Set<Integer> holders, MetadataImage image, long nowMs) {
+    public static Optional<Reason> reasonToKeep(SetAsideLog log, LeaderReport report, MetadataImage image, long nowMs) {
         if (log.reason() != Reason.UNCONFIRMED) {
             return MirroredBackRule.covers(image, log) ? Optional.empty() : Optional.of(log.reason());
         }
@@ -73,8 +82,23 @@ public final class ErasureRule {
         if (partition.truncations().stream().anyMatch(truncation -> truncation.generation() > log.generation())) {
             return Optional.of(Reason.REVERSED);
         }
-        // The log belongs to the partition's present history, so Raft has kept its committed records on a majority.
-        return hasEnoughCopies(partition, holders) ? Optional.empty() : Optional.of(Reason.UNCONFIRMED);
+        if (!hasEnoughCopies(partition, report.holders())) {
+            return Optional.of(Reason.UNCONFIRMED);
+        }
+        // The log belongs to the partition's present history, so Raft has kept its committed records unless disks lost
+        // writes.
+        return log.committed().flatMap(committed -> compare(committed, report, partition));
+    }
+
+    private static Optional<Reason> compare(EpochEnd committed, LeaderReport report, PartitionInfo partition) {
+        EpochEnd onLeader = report.epochEnd().orElse(null);
+        if (onLeader == null) {
+            return Optional.of(Reason.UNCONFIRMED);
+        }
+        boolean hasExpired = onLeader.equals(EpochEnd.UNDEFINED) && committed.leaderEpoch() < partition.leaderEpoch();
+        boolean hasRecords =
+                onLeader.leaderEpoch() == committed.leaderEpoch() && onLeader.endOffset() >= committed.endOffset();
+        return hasExpired || hasRecords ? Optional.empty() : Optional.of(Reason.DIVERGED);
     }
 
     private static boolean hasEnoughCopies(PartitionInfo partition, Set<Integer> holders) {

@@ -2,6 +2,7 @@ package io.barnabas.net.node.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.directory.SetAsideLog.Reason;
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -14,6 +15,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RemovedRecords;
+import io.barnabas.net.node.rules.ErasureRule.LeaderReport;
 import io.barnabas.seeds.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +28,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ErasureRuleTest {
 
@@ -53,6 +57,37 @@ class ErasureRuleTest {
         assertThat(reason(log, Set.of(1, 4))).isEmpty();
     }
 
+    /** The log has committed records up to offset 12, and the leader's epoch is 5. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "the leader has the records,     3,  3, 12,",
+        "they have expired,              3, -1, -1,",
+        "no answer,                      3,   ,   , UNCONFIRMED",
+        "their epoch ends earlier,       3,  3, 11, DIVERGED",
+        "the leader missed their epoch,  3,  2, 40, DIVERGED",
+        "the leader has an older epoch,  6, -1, -1, DIVERGED"
+    })
+    void committedRecordsMustBeInTheLogOfTheLeader(
+            String name, int epoch, Integer foundEpoch, Long foundEnd, Reason expected) {
+        image = image.withPartition(TOPIC, new PartitionInfo(0, List.of(1, 2, 3), 1, 5));
+        SetAsideLog log = new SetAsideLog(
+                Path.of("files"),
+                PARTITION,
+                "orders",
+                0,
+                generation(),
+                Optional.of(new EpochEnd(epoch, 12)),
+                NOW_MS,
+                Reason.UNCONFIRMED,
+                1);
+        LeaderReport report =
+                new LeaderReport(NODES, Optional.ofNullable(foundEpoch).map(found -> new EpochEnd(found, foundEnd)));
+
+        assertThat(ErasureRule.reasonToKeep(log, report, image, NOW_MS))
+                .as(name)
+                .isEqualTo(Optional.ofNullable(expected));
+    }
+
     @Test
     void oneCopyIsEnoughOnlyIfThePartitionIsToHaveOne() {
         SetAsideLog log = moveTo(List.of(1, 2));
@@ -77,7 +112,8 @@ class ErasureRuleTest {
         apply(new MetadataCommand.DeleteTopic(TOPIC));
         assertThat(ErasureRule.isDeleted(image, PARTITION, Optional.empty())).isTrue();
         assertThat(reason(log, Set.of())).isEmpty();
-        assertThat(ErasureRule.reasonToKeep(log, Set.of(), image, 2 * NOW_MS)).contains(Reason.DELETED);
+        assertThat(ErasureRule.reasonToKeep(log, LeaderReport.NONE, image, 2 * NOW_MS))
+                .contains(Reason.DELETED);
     }
 
     @Test
@@ -102,8 +138,8 @@ class ErasureRuleTest {
         assertThat(reason(log, NODES)).contains(Reason.REVERSED);
         image = image.withDeletedTopics(
                 image.deletedTopics().with(RemovedRecords.truncationId(TOPIC, log.generation())));
-        SetAsideLog kept =
-                new SetAsideLog(log.path(), PARTITION, "orders", 0, log.generation(), NOW_MS, Reason.REVERSED, 1);
+        SetAsideLog kept = new SetAsideLog(
+                log.path(), PARTITION, "orders", 0, log.generation(), Optional.empty(), NOW_MS, Reason.REVERSED, 1);
         assertThat(reason(kept, NODES))
                 .as("only an earlier truncation is confirmed")
                 .contains(Reason.REVERSED);
@@ -111,7 +147,8 @@ class ErasureRuleTest {
 
     @Test
     void truncatedRecordsAreErasedOnlyWhenThatTruncationWasMirroredBack() {
-        SetAsideLog log = new SetAsideLog(Path.of("files"), PARTITION, "orders", 0, 20, NOW_MS, Reason.REVERSED, 1);
+        SetAsideLog log = new SetAsideLog(
+                Path.of("files"), PARTITION, "orders", 0, 20, Optional.empty(), NOW_MS, Reason.REVERSED, 1);
         apply(new MetadataCommand.DeleteTopic(TOPIC));
         image = image.withDeletedTopics(image.deletedTopics().with(RemovedRecords.truncationId(TOPIC, 30)));
         assertThat(reason(log, NODES)).contains(Reason.REVERSED);
@@ -168,7 +205,7 @@ class ErasureRuleTest {
     }
 
     private Optional<Reason> reason(SetAsideLog log, Set<Integer> holders) {
-        return ErasureRule.reasonToKeep(log, holders, image, NOW_MS);
+        return ErasureRule.reasonToKeep(log, new LeaderReport(holders, Optional.empty()), image, NOW_MS);
     }
 
     /** Returns the log of a replica that has left. */
@@ -186,7 +223,8 @@ class ErasureRuleTest {
     }
 
     private static SetAsideLog log(long generation) {
-        return new SetAsideLog(Path.of("files"), PARTITION, "orders", 0, generation, NOW_MS, Reason.UNCONFIRMED, 1);
+        return new SetAsideLog(
+                Path.of("files"), PARTITION, "orders", 0, generation, Optional.empty(), NOW_MS, Reason.UNCONFIRMED, 1);
     }
 
     private void registerAll() {
