@@ -39,6 +39,7 @@ final class LogWriter implements DiskLog {
 
     private volatile LongSupplier queueTurns = NOT_QUEUED;
     private volatile boolean closed;
+    private volatile boolean isRecoveryPointDue;
     /** Why the disk is no longer trusted. */
     private volatile @Nullable IOException failure;
     /** Why a closed log still needs its entries in the journal. */
@@ -85,6 +86,7 @@ final class LogWriter implements DiskLog {
             long from = segments.logEndOffset();
             List<LogBatch> batches = files.append(operations, round != null);
             roundEnd = segments.logEndOffset();
+            writeRecoveryPointIfDue();
             if (round != null) {
                 addTo(round, from, batches);
             }
@@ -149,6 +151,7 @@ final class LogWriter implements DiskLog {
             if (setting.flushMode() == FlushMode.SYNC) {
                 noted = files.synced(files.sync());
             }
+            writeRecoveryPointIfDue();
             end = segments.logEndOffset();
             truncations = files.truncations();
         } catch (IOException | RuntimeException e) {
@@ -276,17 +279,23 @@ final class LogWriter implements DiskLog {
         }
     }
 
-    /** Writes the recovery point, soon; does nothing while a thread works on the files. */
+    /** Writes the recovery point, soon; while a thread works on the files, with the next batches. */
     void noteRecoveryPoint() {
+        isRecoveryPointDue = true;
         if (changing.tryLock()) {
             try {
-                if (isUsable()) {
-                    noteHighWatermark();
-                    setting.recoveryPoint().keepUp();
-                }
+                writeRecoveryPointIfDue();
             } finally {
                 changing.unlock();
             }
+        }
+    }
+
+    private void writeRecoveryPointIfDue() {
+        if (isRecoveryPointDue && isUsable()) {
+            isRecoveryPointDue = false;
+            noteHighWatermark();
+            setting.recoveryPoint().keepUp();
         }
     }
 

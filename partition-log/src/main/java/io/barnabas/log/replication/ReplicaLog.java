@@ -369,7 +369,7 @@ final class ReplicaLog implements Closeable {
         writer.sync();
     }
 
-    /** Writes the recovery point, soon; does nothing while a thread works on the files. */
+    /** Writes the recovery point, soon. */
     void noteRecoveryPoint() {
         writer.noteRecoveryPoint();
     }
