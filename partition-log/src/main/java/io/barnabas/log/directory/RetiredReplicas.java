@@ -38,6 +38,7 @@ record RetiredReplicas(LogDirectory directory, SetAsideStore store) {
         } catch (IOException | IllegalArgumentException e) {
             LOG.warn("{} is set aside without the name of its topic: {}", files, e.toString());
         }
+        awaitStored();
         StoredReplica state = StoredReplica.getDefaultInstance();
         long highWatermark = 0;
         try {
@@ -56,9 +57,20 @@ record RetiredReplicas(LogDirectory directory, SetAsideStore store) {
                 SetAsideLog.Reason.UNCONFIRMED);
     }
 
+    /** The recovery point of the replica's stop may still be queued. A replica must be able to leave a full disk without it. */
+    private void awaitStored() {
+        directory.states().ifPresent(states -> {
+            try {
+                states.awaitStored();
+            } catch (IOException e) {
+                LOG.debug("using an older recovery point", e);
+            }
+        });
+    }
+
     private static Optional<EpochEnd> committed(StoredReplica state, long highWatermark) {
         return state.getHistoryList().reversed().stream()
-                .filter(start -> start.getEpoch() >= 0 && start.getOffset() < highWatermark)
+                .filter(start -> start.getOffset() < highWatermark)
                 .findFirst()
                 .map(start -> new EpochEnd(start.getEpoch(), highWatermark));
     }

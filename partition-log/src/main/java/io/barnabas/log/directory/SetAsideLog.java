@@ -11,7 +11,8 @@ import java.util.UUID;
  * @param path a directory with the layout of a replica's, and perhaps with the file {@link #JOURNALED}
  * @param topic the topic's name, or the partition id if the name was lost
  * @param generation the last generation of members that the replica is known to have stored; 0 if none is known
- * @param committed the end of the records that the replica knew to be committed, and the leader epoch of the last one
+ * @param committed the end of the records that the replica knew to be committed, and the leader epoch of the last one,
+ *     or -1 if the replica has forgotten it
  * @param timeMs when the files were set aside; unique on a node
  */
 public record SetAsideLog(

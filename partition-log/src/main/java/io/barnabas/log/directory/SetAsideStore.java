@@ -32,7 +32,7 @@ public final class SetAsideStore {
 
     private static final Pattern NAME = Pattern.compile(
             "(?<id>\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})\\.(?<generation>\\d{1,18})"
-                    + "(?:\\.(?<epoch>\\d{1,10})-(?<offset>\\d{1,19}))?\\.(?<time>\\d{1,18})\\.(?<reason>\\w+)\\.aside");
+                    + "(?:\\.(?<epoch>-?\\d{1,10})-(?<offset>\\d{1,19}))?\\.(?<time>\\d{1,18})\\.(?<reason>\\w+)\\.aside");
 
     private final Map<String, SetAsideLog> logs = new ConcurrentHashMap<>();
     private final AtomicLong lastTimeMs = new AtomicLong();

@@ -313,13 +313,15 @@ public final class RemoteLog {
      */
     public EpochEnd endOfOlder(int leaderEpoch) {
         long localStart = local.offsets().localStartOffset();
-        long end = term().flatMap(Term::manifest).stream()
-                .flatMap(manifest -> manifest.epochs().stream())
-                .filter(later -> later.epoch() > leaderEpoch)
-                .mapToLong(EpochStart::offset)
-                .findFirst()
-                .orElse(localStart);
-        return new EpochEnd(leaderEpoch, Math.min(end, localStart));
+        int found = leaderEpoch;
+        for (EpochStart start :
+                term().flatMap(Term::manifest).map(Manifest::epochs).orElse(List.of())) {
+            if (start.epoch() > leaderEpoch) {
+                return new EpochEnd(found, Math.min(start.offset(), localStart));
+            }
+            found = start.epoch();
+        }
+        return new EpochEnd(found, localStart);
     }
 
     /** Deletes the records below an offset as {@link PartitionReplica#trimTo} does: in the metadata, the manifest, then on the disks. */

@@ -25,7 +25,9 @@ final class SetAsideCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(SetAsideCleaner.class);
 
     private static final Duration PAUSE = Duration.ofMillis(500);
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** Longer than a leader waits for its bucket, so that one tiered log does not hold up the others. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Logs that have waited long enough to be reported are checked in one pass of so many. */
     private static final int SLOW_PASSES = 10;

@@ -21,15 +21,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /** Asks the leaders of partitions whether they have the records of set-aside logs. */
 final class SetAsideSurvey {
     private static final short EPOCH_REQUEST_VERSION = 4;
+    private static final short OFFSETS_REQUEST_VERSION = 7;
 
     private final Peers peers;
     private final MetadataImage image;
@@ -62,14 +67,42 @@ final class SetAsideSurvey {
         return Map.copyOf(reports);
     }
 
+    /** The start offsets come first: the leader of a tiered log knows its older epochs only when it knows its start. */
     private CompletableFuture<Void> askLeader(NodeInfo leader, List<SetAsideLog> logs) {
-        return holders(leader, logs).thenAcceptBoth(epochEnds(leader, logs), (holders, ends) -> {
-            for (SetAsideLog log : logs) {
-                reports.put(
-                        log,
-                        new LeaderReport(
-                                holders.getOrDefault(nameOf(log), Set.of()), Optional.ofNullable(ends.get(log))));
+        return startOffsets(leader, logs)
+                .thenCompose(starts -> holders(leader, logs)
+                        .thenAcceptBoth(epochEnds(leader, logs), (holders, ends) -> {
+                            for (SetAsideLog log : logs) {
+                                TopicPartition name = nameOf(log);
+                                reports.put(
+                                        log,
+                                        new LeaderReport(
+                                                holders.getOrDefault(name, Set.of()),
+                                                starts.getOrDefault(name, -1L),
+                                                Optional.ofNullable(ends.get(log))));
+                            }
+                        }));
+    }
+
+    private CompletableFuture<Map<TopicPartition, Long>> startOffsets(NodeInfo leader, List<SetAsideLog> logs) {
+        Map<TopicPartition, ListOffsetsPartition> queries = new HashMap<>();
+        logs.forEach(log -> queries.put(
+                nameOf(log),
+                new ListOffsetsPartition()
+                        .setPartitionIndex(log.partition())
+                        .setTimestamp(ListOffsetsRequest.EARLIEST_TIMESTAMP)));
+        ListOffsetsRequestData request = new ListOffsetsRequestData()
+                .setReplicaId(-1)
+                .setTopics(ListOffsetsRequest.toListOffsetsTopics(queries));
+        return peers.ask(leader, OFFSETS_REQUEST_VERSION, request, timeout).thenApply(answer -> {
+            Map<TopicPartition, Long> starts = new HashMap<>();
+            for (var topic : ((ListOffsetsResponseData) answer).topics()) {
+                topic.partitions().stream()
+                        .filter(found -> found.errorCode() == Errors.NONE.code())
+                        .forEach(found ->
+                                starts.put(new TopicPartition(topic.name(), found.partitionIndex()), found.offset()));
             }
+            return starts;
         });
     }
 

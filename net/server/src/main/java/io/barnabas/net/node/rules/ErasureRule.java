@@ -32,11 +32,12 @@ public final class ErasureRule {
      * What a partition's leader has reported since a log was set aside.
      *
      * @param holders the nodes of the voters that have every committed record
+     * @param startOffset the start of the leader's log, or -1 if it is unknown
      * @param epochEnd where the epoch of {@link SetAsideLog#committed} ends in the leader's log
      */
-    public record LeaderReport(Set<Integer> holders, Optional<EpochEnd> epochEnd) {
+    public record LeaderReport(Set<Integer> holders, long startOffset, Optional<EpochEnd> epochEnd) {
         /** No leader has answered. */
-        public static final LeaderReport NONE = new LeaderReport(Set.of(), Optional.empty());
+        public static final LeaderReport NONE = new LeaderReport(Set.of(), -1, Optional.empty());
     }
 
     /**
@@ -87,18 +88,21 @@ public final class ErasureRule {
         }
         // The log belongs to the partition's present history, so Raft has kept its committed records unless disks lost
         // writes.
-        return log.committed().flatMap(committed -> compare(committed, report, partition));
+        return log.committed().flatMap(committed -> compare(committed, report));
     }
 
-    private static Optional<Reason> compare(EpochEnd committed, LeaderReport report, PartitionInfo partition) {
+    private static Optional<Reason> compare(EpochEnd committed, LeaderReport report) {
         EpochEnd onLeader = report.epochEnd().orElse(null);
-        if (onLeader == null) {
+        if (onLeader == null || report.startOffset() < 0) {
             return Optional.of(Reason.UNCONFIRMED);
         }
-        boolean hasExpired = onLeader.equals(EpochEnd.UNDEFINED) && committed.leaderEpoch() < partition.leaderEpoch();
+        if (onLeader.equals(EpochEnd.UNDEFINED)) {
+            // A leader forgets the epochs whose records have expired.
+            return report.startOffset() >= committed.endOffset() ? Optional.empty() : Optional.of(Reason.UNCONFIRMED);
+        }
         boolean hasRecords =
                 onLeader.leaderEpoch() == committed.leaderEpoch() && onLeader.endOffset() >= committed.endOffset();
-        return hasExpired || hasRecords ? Optional.empty() : Optional.of(Reason.DIVERGED);
+        return hasRecords ? Optional.empty() : Optional.of(Reason.DIVERGED);
     }
 
     private static boolean hasEnoughCopies(PartitionInfo partition, Set<Integer> holders) {

@@ -57,19 +57,21 @@ class ErasureRuleTest {
         assertThat(reason(log, Set.of(1, 4))).isEmpty();
     }
 
-    /** The log has committed records up to offset 12, and the leader's epoch is 5. */
+    /** The log has committed records up to offset 12. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "the leader has the records,     3,  3, 12,",
-        "they have expired,              3, -1, -1,",
-        "no answer,                      3,   ,   , UNCONFIRMED",
-        "their epoch ends earlier,       3,  3, 11, DIVERGED",
-        "the leader missed their epoch,  3,  2, 40, DIVERGED",
-        "the leader has an older epoch,  6, -1, -1, DIVERGED"
+        "the leader has the records,      3,  0,  3, 12,",
+        "they have expired,               3, 12, -1, -1,",
+        "only their epoch has expired,    3, 11, -1, -1, UNCONFIRMED",
+        "the log has lost its epochs,    -1,  0, -1, -1, UNCONFIRMED",
+        "the bucket has not been read,    3, -1,  3, 40, UNCONFIRMED",
+        "no answer,                       3,  0,   ,   , UNCONFIRMED",
+        "their epoch ends earlier,        3,  0,  3, 11, DIVERGED",
+        "the leader missed their epoch,   3,  0,  2, 40, DIVERGED"
     })
     void committedRecordsMustBeInTheLogOfTheLeader(
-            String name, int epoch, Integer foundEpoch, Long foundEnd, Reason expected) {
-        image = image.withPartition(TOPIC, new PartitionInfo(0, List.of(1, 2, 3), 1, 5));
+            String name, int epoch, long start, Integer foundEpoch, Long foundEnd, Reason expected) {
+
         SetAsideLog log = new SetAsideLog(
                 Path.of("files"),
                 PARTITION,
@@ -80,8 +82,8 @@ class ErasureRuleTest {
                 NOW_MS,
                 Reason.UNCONFIRMED,
                 1);
-        LeaderReport report =
-                new LeaderReport(NODES, Optional.ofNullable(foundEpoch).map(found -> new EpochEnd(found, foundEnd)));
+        LeaderReport report = new LeaderReport(
+                NODES, start, Optional.ofNullable(foundEpoch).map(found -> new EpochEnd(found, foundEnd)));
 
         assertThat(ErasureRule.reasonToKeep(log, report, image, NOW_MS))
                 .as(name)
@@ -205,7 +207,7 @@ class ErasureRuleTest {
     }
 
     private Optional<Reason> reason(SetAsideLog log, Set<Integer> holders) {
-        return ErasureRule.reasonToKeep(log, new LeaderReport(holders, Optional.empty()), image, NOW_MS);
+        return ErasureRule.reasonToKeep(log, new LeaderReport(holders, 0, Optional.empty()), image, NOW_MS);
     }
 
     /** Returns the log of a replica that has left. */
