@@ -57,8 +57,7 @@ class TestTiersTest {
      * The tests of the first tier that may do so. {@code DemoIT} kills a leader and reads every record back, {@code ReleaseDataTest}
      * opens the files of the first release, and the starts of {@code LocalClusterTest} fail at once.
      */
-    private static final Set<String> END_TO_END =
-            Set.of("DemoIT", "DistributionIT", "ReleaseDataTest", "LocalClusterTest");
+    private static final Set<String> END_TO_END = Set.of("DemoIT", "ReleaseDataTest", "LocalClusterTest");
 
     private record Module(String name, boolean runsFailsafe, JavaClasses classes) {
 

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +142,7 @@ class GroupStoreTest {
     }
 
     @Test
+    @Tag("cluster")
     void hundredsOfThousandsOfOffsetsAreNotOnTheHeap() throws Exception {
         int groups = 500;
         int partitions = 800;

@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Truncates committed records of real replicas, as the reversal of a link does. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("cluster")
 class CommittedTruncationTest {
 
     private static final LogConfig SMALL = LogConfig.DEFAULT.with(new LogConfig.Segments(300, 60_000, 100));

@@ -20,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A recovered log is repaired from the bucket, and never takes the place of better objects. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("cluster")
 class TieredRepairTest {
     private static final LogConfig BACKED_UP = CONFIG.with(new LogConfig.Segments(1 << 20, Long.MAX_VALUE, 500))
             .with(new LogConfig.Tiering(DIRECTORY, true, -1, -1));

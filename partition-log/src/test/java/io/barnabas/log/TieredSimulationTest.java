@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * acknowledges writes that it stores in part or not at all, and loses or truncates objects. Only what the store took of
  * segments is put back in the end. No record may be lost, and the log start offset moves only by a trim.
  */
+@Tag("cluster")
 class TieredSimulationTest {
     private static final int ROUNDS = Seeds.bound(5, 20);
 

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The Helm chart, linted and rendered without a cluster. {@code .ci/containers/rollout} runs its pods. */
+@Tag("cluster")
 class HelmChartTest {
 
     private static final String NODES = "b-barnabas-nodes.shop.svc.cluster.local";

@@ -51,6 +51,7 @@ class CompactionModelTest {
     }
 
     @Test
+    @Tag("cluster")
     void withAnIndex() throws Exception {
         try (LogIndex index = Indexes.open(Files.createDirectory(temp.resolve("index")))) {
             Seeds.run("compaction with an index", 1, random -> run(random, index));

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StreamsGroupTest {
@@ -157,6 +158,7 @@ class StreamsGroupTest {
     }
 
     @Test
+    @Tag("cluster")
     void noTaskIsActiveTwiceOrOpenTwiceInAProcessAndAllRunInTheEnd() throws Exception {
         Seeds.run("stream threads", 100, random -> {
             begin();

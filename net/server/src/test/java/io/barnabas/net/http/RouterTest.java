@@ -58,6 +58,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -419,6 +420,7 @@ class RouterTest {
     }
 
     @Test
+    @Tag("cluster")
     void clientsSayWhyTheyAreSlow() throws Exception {
         broker.quorum()
                 .propose(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.NEWEST))

@@ -27,9 +27,11 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever comes in at the socket, another client goes on producing and reading, and nothing stays behind. */
+@Tag("cluster")
 class GarbageFuzzTest extends ServedBrokerTest {
 
     /** A flipped bit would make these ask, legally, for a hundred thousand partitions: a fake has a file for each. */

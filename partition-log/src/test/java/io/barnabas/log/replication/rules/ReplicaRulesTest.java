@@ -23,12 +23,14 @@ class ReplicaRulesTest {
     /** {@code -Dsearch.epochs=3} looks at some millions of moments instead of forty thousand, {@code -Dsearch.times=N} longer. */
     @Test
     @Tag("search")
+    @Tag("cluster")
     void nothingThatThreeReplicasCanDoBreaksAPromise() {
         assertNoWayAtAll(Bounds.fixed(3, Integer.getInteger("search.epochs", 2), 2, 0));
     }
 
     @Test
     @Tag("search")
+    @Tag("cluster")
     void neitherDoesItWhenRecordsAreGivenUp() {
         assertNoWayAtAll(Bounds.fixed(3, 2, Integer.getInteger("search.trimmed.records", 1), 1));
     }
@@ -77,6 +79,7 @@ class ReplicaRulesTest {
     @EnumSource(
             mode = Mode.EXCLUDE,
             names = {"NONE", "COMMITS_WITHOUT_HISTORY"})
+    @Tag("cluster")
     void eachRuleIsNeeded(Sabotage sabotage) {
         Search search = new Search();
         SplittableRandom random = new SplittableRandom(1);

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Looks for a way in which the reversal of a link removes too much, or too little; see {@link Reversal}. */
+@Tag("cluster")
 class TruncationSearchTest {
 
     private static final int STEPS_IN_A_WALK = 160;
