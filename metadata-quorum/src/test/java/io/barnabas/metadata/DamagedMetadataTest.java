@@ -47,6 +47,8 @@ class DamagedMetadataTest {
                     .propose(new MetadataCommand.AllocateProducerIds(1, 1))
                     .get(60, TimeUnit.SECONDS);
         }
+        // Damage to the last entry looks like a torn write, so the open segment needs a second one.
+        quorum.node(1).propose(MetadataCommand.NOTHING).get(60, TimeUnit.SECONDS);
         quorum.kill(1);
         LocalQuorum.copy(quorum.storage(1), directory.resolve("undamaged"));
     }
