@@ -55,7 +55,10 @@ final class LocalHosts implements AutoCloseable {
 
     private volatile ScrubConfig scrub = ScrubConfig.OFF;
     private volatile IntFunction<Optional<RemoteStorageConfig>> remote = id -> Optional.empty();
-    private volatile long peerTimeoutMs = 1_000;
+
+    /** A busy machine can pause the process for a second, after which a leader with a shorter timeout steps down. */
+    private volatile long peerTimeoutMs = 3_000;
+
     private volatile boolean haveRecoveryPoints = true;
     private volatile boolean filesOnFirstWrite = true;
     private volatile boolean keyFilters = true;

@@ -23,6 +23,11 @@ class SlowElectionTest {
     @Test
     void theSurvivorsElectALeader() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.SYNC)) {
+            hosts.peerTimeout(Duration.ofSeconds(1));
+            for (int node = 1; node <= 3; node++) {
+                hosts.stop(node);
+                hosts.start(node);
+            }
             UUID partition = hosts.create("t", LogConfig.DEFAULT);
             assertThat(hosts.leader(partition).append(Batches.of("v"), Acks.MAJORITY))
                     .succeedsWithin(Duration.ofMinutes(1));
