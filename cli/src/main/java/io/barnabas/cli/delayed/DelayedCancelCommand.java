@@ -72,7 +72,8 @@ final class DelayedCancelCommand implements Runnable {
     public void run() {
         try (Admin admin = cluster.admin()) {
             ScheduleClient schedule = new ScheduleClient(cluster, admin, topic);
-            Page page = schedule.list(key, Integer.MAX_VALUE);
+            String resolved = schedule.resolve(key);
+            Page page = schedule.list(resolved, Integer.MAX_VALUE);
             List<Entry> waiting = page.records();
             if (waiting.isEmpty() && !page.isIncomplete()) {
                 print(page, 0);
@@ -83,7 +84,7 @@ final class DelayedCancelCommand implements Runnable {
                 print(page, 0);
                 return;
             }
-            long cancelledMs = cancel(schedule.scheduleTopic());
+            long cancelledMs = cancel(schedule.scheduleTopic(), BytesText.bytes(resolved));
             long tooLate = waiting.stream()
                     .filter(record -> record.position().attemptMs() <= cancelledMs)
                     .count();
@@ -118,8 +119,8 @@ final class DelayedCancelCommand implements Runnable {
     }
 
     /** Returns the time at which the cancellation was appended, by the clock that decides when records are due. */
-    private long cancel(String scheduleTopic) {
-        ProducerRecord<byte[], byte[]> request = new ProducerRecord<>(scheduleTopic, BytesText.bytes(key), null);
+    private long cancel(String scheduleTopic, byte[] keyBytes) {
+        ProducerRecord<byte[], byte[]> request = new ProducerRecord<>(scheduleTopic, keyBytes, null);
         request.headers().add(ScheduleHeaders.CANCEL, new byte[0]);
         try (Producer<byte[], byte[]> producer = cluster.producer(Map.of(ProducerConfig.ACKS_CONFIG, "all"))) {
             return producer.send(request).get().timestamp();

@@ -71,7 +71,8 @@ final class DelayedListCommand implements Runnable {
         }
         Page page;
         try (Admin admin = cluster.admin()) {
-            page = new ScheduleClient(cluster, admin, topic).list(key, max);
+            ScheduleClient schedule = new ScheduleClient(cluster, admin, topic);
+            page = schedule.list(key == null ? null : schedule.resolve(key), max);
         }
         if (output.isJson()) {
             Output.json(

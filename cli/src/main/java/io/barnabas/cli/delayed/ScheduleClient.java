@@ -5,11 +5,13 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.Schedules;
+import io.barnabas.net.client.BytesText;
 import io.barnabas.net.client.KafkaConnection;
 import io.barnabas.net.client.ScheduleMessages;
 import io.barnabas.net.client.ScheduleMessages.Entry;
 import io.barnabas.net.client.ScheduleMessages.Page;
 import io.barnabas.net.client.ScheduleMessages.Query;
+import io.barnabas.net.find.rules.KeyFormat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +42,16 @@ final class ScheduleClient {
 
     String scheduleTopic() {
         return scheduleTopic;
+    }
+
+    /** Returns the key as it was typed, or the binary key that {@code log dump} prints so if only that one has records. */
+    String resolve(String typed) {
+        return KeyFormat.AUTO
+                .dumpedBytes(typed)
+                .map(BytesText::ofKey)
+                .filter(binary -> list(typed, 1).records().isEmpty()
+                        && !list(binary, 1).records().isEmpty())
+                .orElse(typed);
     }
 
     /** Returns the first {@code max} waiting records of a key, or with null of all keys. */

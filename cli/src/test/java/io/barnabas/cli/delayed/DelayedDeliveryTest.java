@@ -77,6 +77,18 @@ class DelayedDeliveryTest {
     }
 
     @Test
+    void aKeyFromADumpSelectsItsRecordsUnlessThatTextIsAKeyToo() throws Exception {
+        CLUSTER.succeed("topic create dumped --partitions 1 --config delay.enable=true");
+        produce("\1\2:binary\n0x0102:text", "dumped --key-separator : --at +1h");
+
+        for (String value : List.of("text", "binary")) {
+            assertThat(waiting("dumped --key 0x0102")).containsExactly(value);
+            CLUSTER.succeed("delayed cancel dumped --key 0x0102");
+        }
+        assertThat(waiting("dumped")).isEmpty();
+    }
+
+    @Test
     void waitingRecordsOutliveTheSettingButNotTheTopic() {
         CLUSTER.succeed("topic create bills --partitions 1 --config delay.enable=true");
         produce("k:1", "bills --key-separator : --at +1h");
