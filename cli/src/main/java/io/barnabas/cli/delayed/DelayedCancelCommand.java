@@ -10,6 +10,7 @@ import io.barnabas.net.client.BytesText;
 import io.barnabas.net.client.ScheduleMessages.Entry;
 import io.barnabas.net.client.ScheduleMessages.Page;
 import io.barnabas.net.delay.header.ScheduleHeaders;
+import io.barnabas.net.find.rules.KeyFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -94,6 +95,12 @@ final class DelayedCancelCommand implements Runnable {
                         .println("An open transaction hides the newest records. Hidden records with this"
                                 + " key are cancelled too, unless the transaction ended and they became due"
                                 + " before the cancellation");
+                KeyFormat.AUTO
+                        .dumpedBytes(resolved)
+                        .ifPresent(binary -> output.messages()
+                                .println(
+                                        "The key was taken as text. To cancel hidden records with the binary key, use --key "
+                                                + BytesText.ofKey(binary)));
             }
             print(page, tooLate);
             if (tooLate > 0) {

@@ -257,6 +257,7 @@ class DelayedDeliveryTest {
             produce("hidden:cancelled", "paid --key-separator : --at +1ms");
             assertThat(CLUSTER.succeed("delayed list paid")).contains("open transaction hides");
             assertThat(CLUSTER.succeed("delayed cancel paid --key hidden")).contains("cancelled too");
+            assertThat(CLUSTER.succeed("delayed cancel paid --key 0x0102")).contains("taken as text", "base64:AQI=");
             producer.abortTransaction();
             producer.beginTransaction();
             producer.send(record("later.paid", "k", "committed", ScheduleHeaders.AFTER, "1ms"));
