@@ -28,11 +28,11 @@ class PlannerAtScaleTest {
     private static final int PARTITIONS = 100_000;
 
     /**
-     * The aim of one second holds for a node's JVM. That of the tests has only the first compiler, and needs about twice as long
-     * on a machine that is otherwise idle.
+     * The aim of one second holds for a node's JVM. That of the tests has only the first compiler and needs up to 5 s, depending
+     * on the machine. Its limit only detects work that grows with the square of the partitions, which takes minutes.
      */
     private static final int MOST_MILLIS =
-            System.getProperty("java.vm.info").contains("emulated-client") ? 4_000 : 1_000;
+            System.getProperty("java.vm.info").contains("emulated-client") ? 20_000 : 1_000;
 
     /** What has happened to a cluster that was even. */
     enum Event {
@@ -83,7 +83,7 @@ class PlannerAtScaleTest {
         assertThat(millis).isLessThan(MOST_MILLIS);
     }
 
-    /** Returns the least processor time of two more plans, which other programs on the machine do not lengthen. */
+    /** Returns the least processor time of two more plans. */
     private static long millisOfPlan(Picture picture) {
         long least = Long.MAX_VALUE;
         for (int run = 0; run < 2; run++) {
