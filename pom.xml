@@ -508,6 +508,8 @@
               <!-- A compiler ends before it would gain from being compiled well itself. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <!-- javac starts with a heap of 8 MB, and would need many full collections to grow it. -->
+              <arg>-J-Xms512m</arg>
               <!-- What annotation processors generate has digits that a compiler reads, whatever the system's are. -->
               <arg>-J-Duser.language=en</arg>
             </compilerArgs>

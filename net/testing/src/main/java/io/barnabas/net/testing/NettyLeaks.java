@@ -16,6 +16,9 @@ public final class NettyLeaks implements BeforeAllCallback, AfterAllCallback {
     private static final Queue<String> LEAKS = new ConcurrentLinkedQueue<>();
     private static final int PROBES = 50;
 
+    /** Whether a buffer was allocated since the last check. Most test classes use none, and a full collection is slow. */
+    private static volatile boolean hasAllocated;
+
     static {
         // Before the first buffer: allocators take their detector when their class is loaded.
         ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.PARANOID);
@@ -36,6 +39,13 @@ public final class NettyLeaks implements BeforeAllCallback, AfterAllCallback {
     private static final class Recorder<T> extends ResourceLeakDetector<T> {
         Recorder(Class<?> resource, int interval) {
             super(resource, interval);
+        }
+
+        /** Netty calls this for each resource that it tracks. */
+        @Override
+        protected Object getInitialHint(String resource) {
+            hasAllocated = true;
+            return null;
         }
 
         @Override
@@ -61,11 +71,15 @@ public final class NettyLeaks implements BeforeAllCallback, AfterAllCallback {
 
     @Override
     public void afterAll(ExtensionContext context) {
+        if (!hasAllocated) {
+            return;
+        }
         System.gc();
         // A leak is reported by the next allocations after its collection.
         for (int probe = 0; probe < PROBES; probe++) {
             ByteBufAllocator.DEFAULT.buffer().release();
         }
+        hasAllocated = false;
         List<String> found = List.copyOf(LEAKS);
         if (!found.isEmpty()) {
             throw new AssertionError(found.size() + " buffers leaked, for example " + found.getFirst());

@@ -48,8 +48,9 @@ class NodeConfigTest {
         TopicConfigs.all().values().stream()
                 .flatMap(topic -> topic.nodeSettings().stream())
                 .forEach(key -> defaults.remove(key.name()));
+        // Without the type arguments, javac needs 15 s to infer them.
         assertThat(defaults)
-                .isEqualTo(new TreeMap<>(Map.ofEntries(
+                .isEqualTo(new TreeMap<>(Map.<String, String>ofEntries(
                         Map.entry("node.id", "(required)"),
                         Map.entry("broker.rack", "(none)"),
                         Map.entry("replica.selector.class", ""),
