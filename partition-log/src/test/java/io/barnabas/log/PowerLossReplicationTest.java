@@ -148,11 +148,7 @@ class PowerLossReplicationTest {
         while (down.size() > victims) {
             down.remove(random.nextInt(down.size()));
         }
-        down.forEach(id -> disks.get(id).cutPower());
-        // What replicas promise from now on is gone as well.
-        for (int id : down) {
-            TestFolders.copy(hosts.directory(id).resolve("replicas"), directory.resolve("promised-" + id));
-        }
+        cutPower(0);
         List<Thread> stopping = down.stream()
                 .map(id -> Thread.startVirtualThread(() -> hosts.stop(id)))
                 .toList();
@@ -163,6 +159,23 @@ class PowerLossReplicationTest {
             Path promised = hosts.directory(id).resolve("replicas");
             TestFolders.delete(promised);
             Files.move(directory.resolve("promised-" + id), promised);
+        }
+    }
+
+    /**
+     * Blocks the disks of the victims from an index on, saves the replicas' states, and cuts the power. Those states are on a
+     * real disk, where a node that noticed the cut would record it as a failed sync.
+     */
+    private void cutPower(int blocked) throws IOException {
+        if (blocked < down.size()) {
+            synchronized (disks.get(down.get(blocked))) {
+                cutPower(blocked + 1);
+            }
+            return;
+        }
+        for (int id : down) {
+            TestFolders.copy(hosts.directory(id).resolve("replicas"), directory.resolve("promised-" + id));
+            disks.get(id).cutPower();
         }
     }
 
