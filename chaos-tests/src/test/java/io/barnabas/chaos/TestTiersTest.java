@@ -33,6 +33,7 @@ import org.junit.platform.commons.annotation.Testable;
  * Checks that every test of every module runs in one of the tiers, and that the first tier stays short. Reads the compiled
  * tests of the other modules, so they must be part of the build ({@code -am}).
  */
+@Tag("cluster")
 class TestTiersTest {
 
     private static final Path ROOT = Path.of("..");
@@ -41,10 +42,11 @@ class TestTiersTest {
     private static final Set<String> LATER_TIERS = Set.of("cluster", "long", "manual");
     private static final Set<String> KNOWN_TAGS = Set.of("cluster", "long", "manual", "search", "in-turn");
 
-    /** The calls that start a Raft server, a node or the distribution, as the beginnings of their full names. */
+    /** The calls that start a Raft server, replicas, a node or the distribution, as the beginnings of their full names. */
     private static final List<String> STARTS = List.of(
             "org.apache.ratis.server.RaftServer.newBuilder(",
             "io.barnabas.metadata.RatisMetadataQuorum.open(",
+            "io.barnabas.log.LocalHosts.<init>(",
             "io.barnabas.net.node.Node.start(",
             "io.barnabas.net.node.Node.runForeground(",
             "io.barnabas.cli.Shell.<init>(",
@@ -55,9 +57,11 @@ class TestTiersTest {
 
     /**
      * The tests of the first tier that may do so. {@code DemoIT} kills a leader and reads every record back, {@code ReleaseDataTest}
-     * opens the files of the first release, and the starts of {@code LocalClusterTest} fail at once.
+     * opens the files of the first release, {@code PartitionReplicationTest} replicates without a node, and the starts
+     * of {@code LocalClusterTest} fail at once.
      */
-    private static final Set<String> END_TO_END = Set.of("DemoIT", "ReleaseDataTest", "LocalClusterTest");
+    private static final Set<String> END_TO_END =
+            Set.of("DemoIT", "ReleaseDataTest", "PartitionReplicationTest", "LocalClusterTest");
 
     private record Module(String name, boolean runsFailsafe, JavaClasses classes) {
 

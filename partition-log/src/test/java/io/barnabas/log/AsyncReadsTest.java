@@ -18,10 +18,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The reads and notifications on which fetches rely, with a real replica. */
+@Tag("cluster")
 class AsyncReadsTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -9,10 +9,12 @@ import io.barnabas.log.rules.LogConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node checks the ISR of those partitions only that its host lists as changed. */
+@Tag("cluster")
 class ChangedReplicasTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

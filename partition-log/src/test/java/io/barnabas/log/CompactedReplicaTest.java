@@ -21,12 +21,14 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas that compact their logs, each for itself, while the partition goes on. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("cluster")
 class CompactedReplicaTest {
 
     private static final int KEYS = 10;

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When appended batches reach the disk, for both values of {@code log.flush}. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("cluster")
 class FlushTest {
 
     private static final int BATCHES = 400;

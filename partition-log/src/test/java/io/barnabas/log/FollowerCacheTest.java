@@ -17,10 +17,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.IsolationLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The replicas that remove their records from the page cache. Node 1 leads. */
+@Tag("cluster")
 class FollowerCacheTest {
 
     private static final Duration DEADLINE = Duration.ofMinutes(1);

@@ -19,10 +19,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files of a replica that ran, was trimmed, took snapshots and stopped. */
+@Tag("cluster")
 class InspectedReplicaTest {
 
     private static final int BATCHES = 100;

@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Key filters of running replicas, on their disks and in the remote storage. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("cluster")
 class KeyFiltersTest {
     private static final LogConfig.Segments FILTERED = new LogConfig.Segments(2_000, Long.MAX_VALUE, 500, true);
     private static final LogConfig TIERED = TieredPartition.CONFIG.with(FILTERED);

@@ -20,12 +20,14 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with more replicas than it may have open files, and than get files of a clean shutdown. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("cluster")
 class ManyReplicasTest {
 
     private static final int REPLICAS = 270;

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leaders in a process that is paused again and again. */
+@Tag("cluster")
 class PausedLeaderTest {
 
     /** So short that the time between two ticks of a host counts as a pause. */

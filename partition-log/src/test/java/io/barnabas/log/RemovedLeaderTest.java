@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A partition is moved away from the node that leads it. */
+@Tag("cluster")
 class RemovedLeaderTest {
 
     @TempDir

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Logs that give up their beginning, with real Raft and real files. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("cluster")
 class TrimTest {
 
     /** Every batch of the test gets a segment of its own. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** The S3 store against S3Proxy, which checks signatures and conditions. It has a process of its own for its libraries. */
 @ExtendWith(MadeUpCredentials.class)
+@Tag("cluster")
 class S3StoreIT extends ObjectStoreContract {
     private static Process server;
     private static String endpoint;
