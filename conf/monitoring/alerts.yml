@@ -116,6 +116,12 @@ groups:
         annotations:
           summary: A slow disk can stall producers
           description: "'barnabas status' shows the node and the directory."
+      - alert: RivalHistory
+        expr: sum(barnabas_health_findings{kind="rival_history"}) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: A recovery of the metadata quorum has split the cluster in two
+          description: "Both sides may accept records. 'barnabas status' shows the nodes of the other side."
       - alert: ShutOutNodeCameBack
         expr: sum(barnabas_health_findings{kind="shut_out_node"}) > 0
         labels: { severity: warning }

@@ -8,6 +8,7 @@ import io.barnabas.net.raft.RecoveryEpoch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +26,8 @@ public record StartableNodes(Path directory, List<LocalNode> nodes, List<String>
     public static StartableNodes of(LocalCluster all) {
         try {
             Map<LocalNode, StoredEpoch> epochs = new LinkedHashMap<>();
-            RecoveryEpoch newest = RecoveryEpoch.NONE;
             for (LocalNode node : all.nodes()) {
-                StoredEpoch stored = StoredEpoch.of(node.config());
-                epochs.put(node, stored);
-                newest = stored.newest().isAfter(newest) ? stored.newest() : newest;
+                epochs.put(node, StoredEpoch.of(node.config()));
             }
             Optional<String> clusterId = all.nodes().stream()
                     .flatMap(node -> node.clusterId().stream())
@@ -37,8 +35,9 @@ public record StartableNodes(Path directory, List<LocalNode> nodes, List<String>
             StartableNodes found = new StartableNodes(all.directory(), new ArrayList<>(), new ArrayList<>());
             for (Map.Entry<LocalNode, StoredEpoch> entry : epochs.entrySet()) {
                 LocalNode node = entry.getKey();
-                if (entry.getValue().isShutOutBy(newest)) {
-                    found.warnings.add(shutOut(node, newest));
+                Optional<RecoveryEpoch> excluding = excluding(entry.getValue(), epochs.values());
+                if (excluding.isPresent()) {
+                    found.warnings.add(shutOut(node, excluding.get()));
                 } else if (clusterId.isPresent() && node.clusterId().isEmpty()) {
                     found.warnings.add(erased(node, clusterId.get()));
                 } else {
@@ -49,6 +48,15 @@ public record StartableNodes(Path directory, List<LocalNode> nodes, List<String>
         } catch (IOException e) {
             throw new CommandFailedException("cannot read " + all.directory() + ": " + Failures.line(e), e);
         }
+    }
+
+    private static Optional<RecoveryEpoch> excluding(StoredEpoch node, Collection<StoredEpoch> all) throws IOException {
+        for (StoredEpoch other : all) {
+            if (node.isShutOutBy(other.newest())) {
+                return Optional.of(other.newest());
+            }
+        }
+        return Optional.empty();
     }
 
     private static String shutOut(LocalNode node, RecoveryEpoch by) {

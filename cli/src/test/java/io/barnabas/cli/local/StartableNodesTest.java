@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,9 @@ class StartableNodesTest {
     private void writeEpoch(int node, String file, Integer... survivors) throws IOException {
         Files.writeString(
                 data(node).resolve(file),
-                RecoveryEpoch.NONE.next(1_000, List.of(survivors)).text());
+                RecoveryEpoch.NONE
+                        .next(1_000, new Random(1), List.of(survivors), List.of(1, 2, 3))
+                        .text());
     }
 
     @Test

@@ -77,7 +77,7 @@ public final class QuorumRecoveryRules {
         factors.putAll(earlier.replicationFactors());
 
         MetadataImage next = image.withFeatureLevel(
-                        Math.max(image.featureLevel(), FeatureLevels.Feature.QUORUM_RECOVERY.level()))
+                        Math.max(image.featureLevel(), FeatureLevels.Feature.HISTORIES.level()))
                 .withNextProducerId(image.nextProducerId() + SKIPPED_PRODUCER_IDS)
                 .withConfigs(
                         RecoveryState.RESOURCE,

@@ -75,7 +75,9 @@ public final class FeatureLevels {
         /** Earlier releases would skip a stored record whose delay has a fraction of a millisecond. */
         FRACTIONAL_DELAYS(9, "delays with fractions of a millisecond"),
         /** A schedule topic may have several open intents for a partition. Earlier releases would see only the first. */
-        QUEUED_INTENTS(9, "faster delivery of records that are scheduled in transactions");
+        QUEUED_INTENTS(9, "faster delivery of records that are scheduled in transactions"),
+        /** Recovery epochs have ancestors, and the metadata has commands that begin a new history. */
+        HISTORIES(9, "precautions after a recovery, a failover or a restore");
 
         private final int level;
         private final String words;

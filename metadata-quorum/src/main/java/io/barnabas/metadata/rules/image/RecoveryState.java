@@ -23,6 +23,7 @@ public record RecoveryState(Map<String, String> values) {
     private static final String FACTOR = "replication.factor.";
     private static final String SHUT_OUT = "shut.out.";
     private static final String RETURNED = "returned.";
+    private static final String RIVAL = "rival.";
 
     public RecoveryState {
         values = Map.copyOf(values);
@@ -84,6 +85,16 @@ public record RecoveryState(Map<String, String> values) {
     /** Returns the value to set when a node with data from before the recovery was refused. */
     public static Map<String, String> ofReturn(int node, long nowMs) {
         return Map.of(RETURNED + node, Long.toString(nowMs));
+    }
+
+    /** When nodes of a rival history were last met, in milliseconds since 1970. */
+    public SortedMap<Integer, Long> rivals() {
+        return section(RIVAL, Integer::valueOf, Long::valueOf);
+    }
+
+    /** Returns the value to set when a node of a rival history was met. */
+    public static Map<String, String> ofRival(int node, long nowMs) {
+        return Map.of(RIVAL + node, Long.toString(nowMs));
     }
 
     /** Returns the keys to unset when the recovery is finished. */

@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.config.BalanceKeys;
 import io.barnabas.net.health.rules.ClusterLayout;
+import io.barnabas.net.health.rules.Finding;
 import io.barnabas.net.health.rules.HealthRule;
 import io.barnabas.net.health.rules.LinkFindings;
 import io.barnabas.net.health.rules.Observation;
@@ -66,12 +67,14 @@ public final class HealthCheck {
                 .thenApply(seen -> access.allowsCluster(Operation.DESCRIBE)
                         ? HealthRule.verdict(seen.cluster())
                                 .with(LinkFindings.of(seen.links()))
-                                .with(RecoveryFindings.of(
-                                        RecoveryState.of(broker.quorum().image())
-                                                .returned(),
-                                        System.currentTimeMillis()))
+                                .with(otherHistories())
                         : HealthRule.verdict(
                                 seen.cluster().restrictedTo(topic -> access.allowsTopic(Operation.DESCRIBE, topic))));
+    }
+
+    private List<Finding> otherHistories() {
+        RecoveryState state = RecoveryState.of(broker.quorum().image());
+        return RecoveryFindings.of(state.returned(), state.rivals(), System.currentTimeMillis());
     }
 
     private synchronized CompletableFuture<Seen> observe() {

@@ -17,7 +17,7 @@ public final class RaftTransport {
     private static final String PARAMETER = "io.barnabas.raft.transport";
 
     /** A hook that leaves connections as they are. */
-    private static final ConnectionHook NO_HOOK = (pipeline, self, peer, kind) -> {};
+    static final ConnectionHook NO_HOOK = (pipeline, self, peer, kind) -> {};
 
     private final RaftTransportConfig config;
     private final ConnectionHook hook;
@@ -65,7 +65,7 @@ public final class RaftTransport {
         this(config, hook, new PeerPolicy());
     }
 
-    private RaftTransport(RaftTransportConfig config, ConnectionHook hook, PeerPolicy peers) throws IOException {
+    RaftTransport(RaftTransportConfig config, ConnectionHook hook, PeerPolicy peers) throws IOException {
         this.config = config;
         this.peers = peers;
         this.recovery = new RecoveryCheck(RecoveryGate.NONE);

@@ -33,6 +33,7 @@ public record Finding(
         INTERNAL_TOPIC_UNREPLICATED,
         RECOVERED_UNREPLICATED,
         SHUT_OUT_NODE,
+        RIVAL_HISTORY,
         SET_ASIDE,
         LINK_BEHIND,
         LINK_STOPPED,

@@ -3,9 +3,12 @@ package io.barnabas.net.node.recovery;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.StoredMetadata;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.RecoveryState;
+import io.barnabas.net.health.rules.RecoveryFindings;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.raft.RecoveryEpoch;
+import io.barnabas.net.raft.RecoveryEpoch.Claim;
 import io.barnabas.net.raft.RecoveryGate;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeRecovery implements RecoveryGate {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRecovery.class);
-    private static final Duration REPORT_EVERY = Duration.ofMinutes(10);
+    private static final Duration REPORT_EVERY = RecoveryFindings.RIVAL_COUNTS_FOR.dividedBy(4);
     private static final int MOST_REPORTED = 1_000;
 
     private final int nodeId;
@@ -64,8 +67,9 @@ public final class NodeRecovery implements RecoveryGate {
                 && WrittenReplica.allIn(directories).isEmpty();
         int nodeId = directories.metadata().identity().nodeId();
         RecoveryEpoch heard = files.pending().orElse(own);
-        if (heard.isAfter(own)) {
-            if (!isBlank && !heard.admits(nodeId, own)) {
+        Claim claim = heard.claimOn(nodeId, own);
+        if (claim != Claim.NONE || isBlank && heard.number() > own.number()) {
+            if (!isBlank && claim == Claim.EXCLUDED) {
                 throw new IOException(shutOut(nodeId, heard));
             }
             LOG.info("node {} continues after {} of the metadata quorum", nodeId, heard);
@@ -104,12 +108,15 @@ public final class NodeRecovery implements RecoveryGate {
     @Override
     public void met(int node, RecoveryEpoch other) {
         RecoveryEpoch now = own;
-        if (other.isAfter(now)) {
+        if (other.claimOn(nodeId, now) != Claim.NONE) {
             if (isSuperseded.compareAndSet(false, true)) {
                 Thread.ofPlatform().name("recovery-epoch").start(() -> giveWayTo(node, other));
             }
-        } else if (!now.admits(node, other) && isReportDue(node)) {
-            report(node, other);
+            return;
+        }
+        Claim claim = now.claimOn(node, other);
+        if (claim != Claim.CONTINUES && isReportDue(node)) {
+            report(node, other, claim == Claim.NONE);
         }
     }
 
@@ -132,20 +139,34 @@ public final class NodeRecovery implements RecoveryGate {
         return reportedNs.size() < MOST_REPORTED && reportedNs.putIfAbsent(node, nowNs) == null;
     }
 
-    private void report(int node, RecoveryEpoch other) {
-        LOG.warn(
-                "node {} is rejected because its data does not belong to {} (it reports {}). It may have"
-                        + " served clients as a second cluster; see docs/operate/recover/majority-lost.md",
-                node,
-                own,
-                other);
+    private void report(int node, RecoveryEpoch other, boolean isRival) {
+        if (isRival) {
+            LOG.error("{}", rivalry(node, other, own));
+        } else {
+            LOG.warn(
+                    "node {} is rejected because its data does not belong to {} (it reports {}). It may have"
+                            + " served clients as a second cluster; see docs/operate/recover/majority-lost.md",
+                    node,
+                    own,
+                    other);
+        }
+        long nowMs = System.currentTimeMillis();
         MetadataCommand note = new MetadataCommand.AlterConfigs(
-                RecoveryState.RESOURCE, RecoveryState.ofReturn(node, System.currentTimeMillis()), List.of());
-        quorum.thenCompose(opened -> opened.propose(note)).exceptionally(error -> {
-            // The next refusal tries again.
-            reportedNs.remove(node);
-            return null;
+                RecoveryState.RESOURCE,
+                isRival ? RecoveryState.ofRival(node, nowMs) : RecoveryState.ofReturn(node, nowMs),
+                List.of());
+        quorum.thenAccept(opened -> {
+            if (own.isRecovered() || opened.image().has(FeatureLevels.Feature.QUORUM_RECOVERY)) {
+                // If this fails, a later refusal tries again.
+                opened.propose(note);
+            }
         });
+    }
+
+    static String rivalry(int node, RecoveryEpoch other, RecoveryEpoch own) {
+        return "node " + node + " belongs to a rival history of this cluster: it has seen " + other
+                + ", and this node " + own + ". Each side may hold records that the other lacks; see "
+                + RecoveryFindings.RIVALS_PAGE;
     }
 
     /** Notes that the node has registered in its recovery epoch, which is then no longer pending. */

@@ -17,9 +17,11 @@ import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.data.PeersFile;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.RaftSettings;
+import io.barnabas.net.raft.CallerWatch;
 import io.barnabas.net.raft.RecoveryEpoch;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +34,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Plans the recovery of the metadata quorum on a stopped survivor, and replaces its metadata. The node's next start finishes
@@ -40,13 +43,14 @@ import java.util.stream.Collectors;
 public final class QuorumRecovery implements AutoCloseable {
 
     /** The feature level that a recovered cluster has at least. */
-    public static final int FEATURE_LEVEL = FeatureLevels.Feature.QUORUM_RECOVERY.level();
+    public static final int FEATURE_LEVEL = FeatureLevels.Feature.HISTORIES.level();
 
     private final NodeConfig config;
     private final DataDirectories directories;
     private final RecoveryEpoch epoch;
     private final StoredMetadata metadata;
     private final SurvivorSearch search;
+    private final CallerWatch callers;
     private final Set<Integer> declaredLost;
 
     private QuorumRecovery(NodeConfig config, DataDirectories directories, Set<Integer> declaredLost)
@@ -65,6 +69,7 @@ public final class QuorumRecovery implements AutoCloseable {
         }
         this.search =
                 new SurvivorSearch(config, directories.metadata().identity().clusterId(), epoch);
+        this.callers = search.listen();
     }
 
     private static IOException noMetadata(Path storage) {
@@ -109,7 +114,7 @@ public final class QuorumRecovery implements AutoCloseable {
 
     /** Asks all known nodes, and returns what a recovery would do. Changes nothing. */
     public RecoveryPlan plan() throws IOException, InterruptedException {
-        return plan(survey(search.ask(addresses())));
+        return plan(survey(search.ask(addresses(), callers)));
     }
 
     /** Returns the places where nodes may be, the most likely first. */
@@ -139,15 +144,17 @@ public final class QuorumRecovery implements AutoCloseable {
             throw new IOException(objection.get());
         }
         requireClearAnswers(answers);
-        if (epoch.next(System.currentTimeMillis(), List.copyOf(survey.survivors()))
-                        .text()
-                        .length()
-                > RecoveryEpoch.MAX_LENGTH) {
-            throw new IOException(
-                    survey.survivors().size() + " nodes survive, which is more than this command supports; see"
-                            + " docs/operate/recover/majority-lost-by-hand.md");
-        }
         return survey;
+    }
+
+    /** Returns the new history. If its plan has no room for the lost nodes, they count as rivals when they return. */
+    private RecoveryEpoch nextEpoch(Set<Integer> survivors, Set<Integer> lost) throws IOException {
+        return Stream.of(lost, Set.<Integer>of())
+                .map(excluded -> epoch.next(System.currentTimeMillis(), new SecureRandom(), survivors, excluded))
+                .filter(next -> next.text().length() <= RecoveryEpoch.MAX_LENGTH)
+                .findFirst()
+                .orElseThrow(() -> new IOException("the ids of the " + survivors.size()
+                        + " surviving nodes have too many gaps to be listed in a recovery. Nothing was changed"));
     }
 
     /** A cluster that works looks lost to a survivor whose certificate has expired, and the recovery would stop it for good. */
@@ -236,7 +243,7 @@ public final class QuorumRecovery implements AutoCloseable {
      * @return the directory in which the old metadata is kept
      */
     public Path apply(RecoveryPlan agreed) throws IOException, InterruptedException {
-        SurvivorSearch.Result found = search.ask(addresses());
+        SurvivorSearch.Result found = search.ask(addresses(), callers);
         QuorumSurvey survey = survey(found);
         RecoveryPlan.Nodes nodes = plan(survey).nodes();
         if (!nodes.survivors().equals(agreed.nodes().survivors())
@@ -254,7 +261,8 @@ public final class QuorumRecovery implements AutoCloseable {
                 metadata.lastIndex() + QuorumRecoveryRules.SKIPPED_INDEXES);
 
         RecoveryFiles files = RecoveryFiles.of(directories);
-        RecoveryEpoch next = epoch.next(System.currentTimeMillis(), List.copyOf(survey.survivors()));
+        RecoveryEpoch next =
+                nextEpoch(survey.survivors(), agreed.nodes().shutOut().keySet());
         Path draft = files.newDraft();
         metadata.writeRecovered(draft, recovered, config.nodeId(), only(addresses, survey.holders()));
         // An earlier release must not open the directory from now on: it would not know the epoch.
@@ -271,6 +279,7 @@ public final class QuorumRecovery implements AutoCloseable {
 
     @Override
     public void close() {
+        callers.close();
         directories.close();
     }
 }

@@ -60,7 +60,7 @@ final class RecoveryFiles {
         RecoveryEpoch newest = epochIn(recovered());
         for (Path home : homes) {
             RecoveryEpoch found = epochIn(home);
-            newest = found.isAfter(newest) ? found : newest;
+            newest = found.number() > newest.number() ? found : newest;
         }
         return newest;
     }

@@ -3,6 +3,7 @@ package io.barnabas.net.node.recovery;
 import io.barnabas.metadata.StoredMetadata;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.raft.RecoveryEpoch;
+import io.barnabas.net.raft.RecoveryEpoch.Claim;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -19,7 +20,11 @@ public record StoredEpoch(NodeConfig config, RecoveryEpoch own, RecoveryEpoch ne
         RecoveryFiles files = new RecoveryFiles(storage(config), config.logDirs());
         RecoveryEpoch own = files.epoch();
         return new StoredEpoch(
-                config, own, files.pending().filter(heard -> heard.isAfter(own)).orElse(own));
+                config,
+                own,
+                files.pending()
+                        .filter(heard -> heard.claimOn(config.nodeId(), own) != Claim.NONE)
+                        .orElse(own));
     }
 
     private static Path storage(NodeConfig config) {
@@ -28,8 +33,7 @@ public record StoredEpoch(NodeConfig config, RecoveryEpoch own, RecoveryEpoch ne
 
     /** Whether the node would be refused by the nodes of an epoch. One without any data never is. */
     public boolean isShutOutBy(RecoveryEpoch epoch) throws IOException {
-        return epoch.isAfter(own)
-                && !epoch.admits(config.nodeId(), own)
+        return epoch.claimOn(config.nodeId(), own) == Claim.EXCLUDED
                 && (StoredMetadata.exists(storage(config))
                         || !WrittenReplica.allIn(config.logDirs()).isEmpty());
     }

@@ -5,9 +5,12 @@ import io.barnabas.metadata.rules.QuorumSurvey.Answer;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.NodeMemory;
 import io.barnabas.net.node.settings.RaftSettings;
+import io.barnabas.net.raft.CallerWatch;
 import io.barnabas.net.raft.DialFailure;
 import io.barnabas.net.raft.RaftTransport;
+import io.barnabas.net.raft.RaftTransportConfig;
 import io.barnabas.net.raft.RecoveryEpoch;
+import io.barnabas.net.raft.RecoveryEpoch.Claim;
 import io.barnabas.net.raft.RecoveryGate;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
 import org.jspecify.annotations.Nullable;
 
@@ -55,23 +59,60 @@ final class SurvivorSearch implements RecoveryGate {
 
     @Override
     public void met(int node, RecoveryEpoch other) {
-        if (other.isAfter(own) && other.admits(config.nodeId(), own)) {
+        Claim onThisNode = other.claimOn(config.nodeId(), own);
+        Claim onOther = own.claimOn(node, other);
+        if (onThisNode == Claim.CONTINUES) {
             otherRecovery.set("node " + node + " reports that the cluster has already completed " + other
                     + ", and this node is one of the survivors: start this node");
-        } else if (other.isAfter(own) || other.number() == own.number()) {
+        } else if (onThisNode == Claim.EXCLUDED) {
             otherRecovery.set(NodeRecovery.shutOut(config.nodeId(), other));
-        } else if (own.admits(node, other)) {
+        } else if (onOther == Claim.NONE) {
+            otherRecovery.set(NodeRecovery.rivalry(node, other, own));
+        } else if (onOther == Claim.CONTINUES) {
             restarting.add(node);
         }
     }
 
     /** Returns a transport that dials only the addresses that it is given, and does not claim to be the node's process. */
     static Parameters transport(NodeConfig config, String clusterId, RecoveryGate gate) throws IOException {
+        return new RaftTransport(settings(config, clusterId)).guardedBy(gate).parameters();
+    }
+
+    private static RaftTransportConfig settings(NodeConfig config, String clusterId) {
         long heap = Runtime.getRuntime().maxMemory();
-        return new RaftTransport(RaftSettings.metadataTransport(
-                        config, clusterId, NodeMemory.of(heap, heap, config).quorum()))
-                .guardedBy(gate)
-                .parameters();
+        return RaftSettings.metadataTransport(
+                config, clusterId, NodeMemory.of(heap, heap, config).quorum());
+    }
+
+    /** Begins to listen at the address of the stopped node. */
+    CallerWatch listen() throws IOException {
+        return new CallerWatch(settings(config, clusterId), this);
+    }
+
+    /** Asks the remembered nodes and those that call this one, which may have joined or moved since it stopped. */
+    Result ask(List<Map<Integer, String>> remembered, CallerWatch watch) throws IOException, InterruptedException {
+        Map<Integer, String> announced = new HashMap<>();
+        watch.callers().forEach((node, address) -> address.ifPresent(at -> announced.put(node, at)));
+        Result found =
+                ask(Stream.concat(Stream.of(announced), remembered.stream()).toList());
+        for (int node : watch.callers().keySet()) {
+            Answer unreached =
+                    new Answer.Silent("node " + node + " has connected to this node, but does not answer it");
+            found.answers()
+                    .merge(
+                            node,
+                            unreached,
+                            (answer, _) -> answer instanceof Answer.Silent && !mayRun(answer) ? unreached : answer);
+        }
+        requireNoOtherRecovery();
+        return found;
+    }
+
+    private void requireNoOtherRecovery() throws IOException {
+        String refusal = otherRecovery.get();
+        if (refusal != null) {
+            throw new IOException(refusal);
+        }
     }
 
     /** Whether a node gave no answer although a process is at its address: a frozen one, or one with which TLS fails. */
@@ -109,10 +150,7 @@ final class SurvivorSearch implements RecoveryGate {
                     silent.remove(node);
                 }
             });
-            String refusal = otherRecovery.get();
-            if (refusal != null) {
-                throw new IOException(refusal);
-            }
+            requireNoOtherRecovery();
         }
         return found;
     }

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.zip.CRC32C;
@@ -26,8 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The start of node 1, which has two disks, on the files that a recovery or its interruption leaves. */
 class NodeRecoveryTest {
 
-    private static final RecoveryEpoch WITH_IT = RecoveryEpoch.NONE.next(1_000, List.of(1));
-    private static final RecoveryEpoch WITHOUT_IT = RecoveryEpoch.NONE.next(1_000, List.of(2));
+    private static final RecoveryEpoch WITH_IT = RecoveryEpoch.NONE.next(1_000, new Random(1), List.of(1), List.of(2));
+    private static final RecoveryEpoch WITHOUT_IT =
+            RecoveryEpoch.NONE.next(1_000, new Random(2), List.of(2), List.of(1));
 
     @TempDir
     Path home;
@@ -95,6 +97,15 @@ class NodeRecoveryTest {
         }
         Utils.delete(home.resolve("second/partitions").toFile());
         assertThat(start()).isEqualTo(WITHOUT_IT);
+    }
+
+    @Test
+    void aNodeThatAnEarlierReleaseStoppedForARivalStartsAgain() throws Exception {
+        addReplica();
+        RecoveryEpoch own = RecoveryEpoch.parse("1/3000/0/1").orElseThrow();
+        files.adopt(own);
+        files.setPending(RecoveryEpoch.parse("2/2000/1000/2").orElseThrow());
+        assertThat(start()).isEqualTo(own);
     }
 
     @Test
