@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.Continuation;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
@@ -236,6 +237,9 @@ class GoldenMetadataTest {
                         new MetadataCommand.ChangeQuotas(List.of(
                                 new MetadataCommand.QuotaChange(PAYER, "request_percentage", Optional.of(1.5)))),
                         new MetadataCommand.SetReplicationFactors(Map.of(ID, 3)),
+                        new MetadataCommand.ContinuePartitions(Arrays.stream(Continuation.Kind.values())
+                                .map(kind -> new Continuation(ID, 1, kind, new ReplicaName(2, 7), List.of(2, 3)))
+                                .toList()),
                         new MetadataCommand.StartMoves(
                                 List.of(new MetadataCommand.PlannedMove(move(Move.Reason.HEAL), 7))),
                         new MetadataCommand.EndMoves(9, List.of(ID), List.of(new UUID(1, 2)), 4, List.of()),

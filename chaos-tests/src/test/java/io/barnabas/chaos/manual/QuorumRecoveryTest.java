@@ -88,12 +88,14 @@ class QuorumRecoveryTest {
         assertThat(named(1, "metadata-")).noneMatch(path -> path.toString().contains("recover"));
 
         assertThat(operator.refused(RECOVER + " --wait 1ms").text()).contains("or repeat the command");
-        Result recovered =
-                operator.run(steps.step("On node1, recover the cluster").commands());
+        Result recovered = operator.refused(
+                steps.step("On node1, recover the cluster").commands().getFirst());
         assertThat(recovered.text())
                 .contains("did not finish and will be repeated")
                 .contains("wide:0 continues with the replica on node 2, which ends at offset 10")
-                .contains("damaged:0 continues with the replica on node 2", "its unreadable records are lost")
+                .contains("not in the plan: damaged:0 continues with the replica on node 2")
+                .containsOnlyOnce("not in the plan")
+                .contains("its unreadable records are lost", "late:0 on node 2 is not in the metadata")
                 .contains("group readers had read wide:0 up to offset 1000");
         assertThat(operator.refused(RECOVER).text()).contains("needs no recovery");
         operator.followStart(steps.step("On node1, start the node"), 1);

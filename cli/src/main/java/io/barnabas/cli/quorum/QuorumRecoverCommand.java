@@ -14,6 +14,7 @@ import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.recovery.QuorumRecovery;
 import io.barnabas.net.node.recovery.RecoveryPlan;
 import io.barnabas.net.node.recovery.RecoveryProgress;
+import io.barnabas.net.node.recovery.rules.Loss;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;
@@ -46,7 +47,8 @@ import picocli.CommandLine.Spec;
                     + " excluded, and asks for confirmation. It then makes this node the only voter, runs the node"
                     + " until all partitions are recovered, and stops it again. New nodes receive the missing"
                     + " replicas when they join.",
-            "The exit code is 0 only when every partition can commit. The command may be interrupted and repeated."
+            "The exit code is 0 only when every partition can commit, serves what the survivors held, and has lost"
+                    + " nothing that the plan did not announce. The command may be interrupted and repeated."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -106,7 +108,7 @@ final class QuorumRecoverCommand implements Runnable {
                 RecoveryPlanText.lines(plan).forEach(out::println);
                 if (confirmation.isDryRun()) {
                     out.println("This was a dry run: nothing was changed");
-                    printJson(plan, null);
+                    printJson(plan, null, List.of());
                     return;
                 }
                 confirmation.requireWord("recover");
@@ -114,8 +116,9 @@ final class QuorumRecoverCommand implements Runnable {
                 out.flush();
             }
             Progress progress = finish(node, out);
-            printJson(plan, progress.failures);
-            report(node, progress, out);
+            List<String> unannounced = plan.unannounced(progress.losses);
+            printJson(plan, progress.failures, unannounced);
+            report(node, progress, unannounced, out);
         } catch (InvalidNodeConfigException | DataDirectoryException | IOException e) {
             throw new CommandFailedException(Failures.line(e), e);
         } catch (InterruptedException e) {
@@ -160,17 +163,18 @@ final class QuorumRecoverCommand implements Runnable {
     }
 
     /** @param failures a sentence for each partition that cannot commit in the end; null in a dry run */
-    private void printJson(RecoveryPlan plan, @Nullable List<String> failures) {
+    private void printJson(RecoveryPlan plan, @Nullable List<String> failures, List<String> unannounced) {
         if (output.isJson()) {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("outcome", failures == null ? "planned" : "recovered");
             fields.put("plan", plan);
             fields.put("failures", failures);
+            fields.put("unannounced", unannounced);
             Output.json(spec.commandLine().getOut(), fields);
         }
     }
 
-    private void report(NodeConfig node, Progress progress, PrintWriter out) {
+    private void report(NodeConfig node, Progress progress, List<String> unannounced, PrintWriter out) {
         out.println("Some transactions may still be open. When the cluster is running, restart their producers"
                 + " and run '" + Program.line("barnabas transaction hanging")
                 + "'. Abort each transaction that no coordinator knows with '"
@@ -178,11 +182,17 @@ final class QuorumRecoverCommand implements Runnable {
                 + "'. Until then, it blocks read_committed consumers.");
         out.flush();
         progress.failures.forEach(failure -> spec.commandLine().getErr().println("barnabas: " + failure));
+        unannounced.forEach(loss -> spec.commandLine().getErr().println("barnabas: not in the plan: " + loss));
         String start = Program.line("barnabas node start --config " + Program.quoted(config));
         if (!progress.failures.isEmpty()) {
             throw new CommandFailedException("the metadata quorum is recovered, but " + progress.failures.size()
                     + " of " + Counts.of(progress.partitions, "partition") + " cannot commit. Start node "
                     + node.nodeId() + ", then run 'barnabas status' to see what to do");
+        }
+        if (!unannounced.isEmpty()) {
+            throw new CommandFailedException("the recovery is finished, but the partitions listed above may lack more"
+                    + " records than the plan announced. Do not repeat the command; start node " + node.nodeId()
+                    + ", and keep the disks of the excluded nodes");
         }
         out.println("The cluster is recovered: " + Counts.of(progress.partitions, "partition")
                 + " checked, each has a leader and can commit. Start node " + node.nodeId()
@@ -199,6 +209,7 @@ final class QuorumRecoverCommand implements Runnable {
         private final PrintWriter out;
         private volatile String awaited = "this node to read its logs";
         private volatile int partitions;
+        private volatile List<Loss> losses = List.of();
         private volatile List<String> failures = List.of("the node has not checked its partitions");
 
         Progress(PrintWriter out) {
@@ -217,7 +228,8 @@ final class QuorumRecoverCommand implements Runnable {
         }
 
         @Override
-        public void finished(int checked, List<String> offline) {
+        public void finished(int checked, List<String> offline, List<Loss> lost) {
+            losses = lost;
             partitions = checked;
             failures = offline;
         }

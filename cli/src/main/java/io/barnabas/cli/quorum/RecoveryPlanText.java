@@ -65,6 +65,10 @@ final class RecoveryPlanText {
                 partitions.unknown(),
                 "this node's replicas of ",
                 " that are not in the metadata; their files are set aside");
+        if (nodes.survivors().size() > 1 || !nodes.withoutMetadata().isEmpty()) {
+            lines.add(
+                    "  topics on the other survivors that are not in the metadata; their files are listed and set aside");
+        }
         if (partitions.minority().contains("_schemas:0")
                 || partitions.withoutReplica().contains("_schemas:0")) {
             lines.add("  schemas, whose ids will be reused for new schemas: import the lost schemas before"

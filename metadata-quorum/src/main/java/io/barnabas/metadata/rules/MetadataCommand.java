@@ -326,6 +326,10 @@ public sealed interface MetadataCommand {
         }
     }
 
+    /** Gives partitions the replicas with which they continue. Refused unless a recovery of the quorum is unfinished. */
+    @Tag(36)
+    record ContinuePartitions(@Tag(1) List<Continuation> partitions) implements MetadataCommand {}
+
     /**
      * Raises the log start offset of a tiered partition. Its leader proposes this before it changes the manifest's start,
      * and before any record leaves the disks.

@@ -65,6 +65,7 @@ public final class MetadataRules {
             case MetadataCommand.CancelReassignment cancel -> ReassignmentRules.cancel(image, cancel, index);
             case MetadataCommand.RecoverPartition recover ->
                 TieredLogRules.afterRecovery(ReassignmentRules.recover(image, recover, index), recover);
+            case MetadataCommand.ContinuePartitions chosen -> ContinuationRules.apply(image, chosen, index);
             case MetadataCommand.ReportTieredLog report -> TieredLogRules.report(image, report);
             case MetadataCommand.ChangeMembers change -> MembershipRules.change(image, change, index);
             case MetadataCommand.RenewReplica renew -> MembershipRules.renew(image, renew, index);

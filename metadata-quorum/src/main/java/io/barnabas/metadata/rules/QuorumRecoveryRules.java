@@ -6,7 +6,6 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RecoveryState;
-import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.HashMap;
 import java.util.List;
@@ -57,11 +56,10 @@ public final class QuorumRecoveryRules {
     }
 
     /**
-     * Returns the recovered image, in which all nodes are fenced. A partition with at most one surviving replica is recovered
-     * here. Between several replicas only their running nodes can choose, so those partitions are left to {@link
-     * MetadataCommand.RecoverPartition}.
+     * Returns the recovered image, in which all nodes are fenced. Partitions keep their members until the running survivors
+     * have compared their replicas; see {@link Continuation}.
      *
-     * @param self the node that finishes the recovery, and gets the partitions that have no surviving replica
+     * @param self the node that finishes the recovery
      * @param survivors the Raft addresses of the nodes that go on, this one included
      * @param shutOut those of all other nodes
      * @param index the Raft index of the new image
@@ -81,15 +79,19 @@ public final class QuorumRecoveryRules {
                 .withNextProducerId(image.nextProducerId() + SKIPPED_PRODUCER_IDS)
                 .withConfigs(
                         RecoveryState.RESOURCE,
-                        RecoveryState.begun(self, survivors, allShutOut, factors)
+                        RecoveryState.begun(
+                                        self,
+                                        earlier.survivingIndex().orElse(image.index()),
+                                        survivors,
+                                        allShutOut,
+                                        factors)
                                 .values());
         for (NodeInfo node : image.nodes().values()) {
             next = imageOf(MetadataRules.apply(next, new MetadataCommand.FenceNode(node.id(), node.epoch()), index));
         }
         for (TopicInfo topic : image.topics().values()) {
             for (PartitionInfo partition : topic.partitions()) {
-                PartitionInfo skipped = skipped(partition, self, survivors.keySet(), index);
-                next = withoutLostReplicas(next, topic.id(), skipped, self, survivors.keySet());
+                next = next.withPartition(topic.id(), skipped(partition, self, index));
             }
         }
         return next.withIndex(index);
@@ -108,60 +110,19 @@ public final class QuorumRecoveryRules {
     }
 
     /** Returns a partition whose members and next leader are newer than all that its replicas can have stored. */
-    private static PartitionInfo skipped(PartitionInfo partition, int self, Set<Integer> survivors, long index) {
+    private static PartitionInfo skipped(PartitionInfo partition, int self, long index) {
         int epoch = partition.leaderEpoch() + SKIPPED_LEADER_EPOCHS;
-        PartitionMembers members = partition.members();
-        List<ReplicaName> next = mayTakeBack(members, survivors) ? List.of() : members.next();
+
         return new PartitionInfo(
                 partition.partition(),
                 partition.replicas(),
                 PartitionInfo.NO_LEADER,
                 epoch,
-                members.with(index, members.current(), next, partition.replicas()),
+                partition.members().inGeneration(index),
                 partition.reassignment(),
                 Optional.of(new PartitionInfo.Recovery(self, epoch, List.of())),
                 partition.tiered(),
                 partition.truncations());
-    }
-
-    /**
-     * Whether a change of members can be taken back: only if the current members cannot go on without comparing their logs
-     * with each surviving next member, which may have the longest. Half of them count as enough, since one of two goes on
-     * alone. A change that stays leads to an election by both majorities, or to a choice among all replicas.
-     */
-    private static boolean mayTakeBack(PartitionMembers members, Set<Integer> survivors) {
-        Set<Integer> left = PartitionMembers.nodes(members.current());
-        left.retainAll(survivors);
-        return members.next().stream()
-                .map(ReplicaName::node)
-                .filter(survivors::contains)
-                .allMatch(node -> 2 * (left.size() - (left.contains(node) ? 1 : 0))
-                        < members.current().size());
-    }
-
-    private static MetadataImage withoutLostReplicas(
-            MetadataImage image, UUID topicId, PartitionInfo partition, int self, Set<Integer> survivors) {
-        long index = partition.members().generation();
-        List<Integer> left =
-                partition.replicas().stream().filter(survivors::contains).toList();
-        if (left.size() == partition.replicas().size() && left.size() > 1) {
-            return image.withPartition(topicId, partition);
-        }
-        if (left.size() > 1 || fate(partition, survivors) == Fate.COMPLETE) {
-            return image.withPartition(topicId, shrinking(partition, left, index));
-        }
-        int node = left.isEmpty() ? self : left.getFirst();
-        MetadataImage recovered = image.withPartition(topicId, partition.recoveredOn(node, left.isEmpty(), index));
-        return imageOf(TieredLogRules.afterRecovery(
-                new Outcome.Changed(recovered, new CommandReply.Done()),
-                new MetadataCommand.RecoverPartition(topicId, partition.partition(), node, Map.of(), true)));
-    }
-
-    /** Begins the reassignment that removes the lost replicas, which the partition's next leader carries out. */
-    private static PartitionInfo shrinking(PartitionInfo partition, List<Integer> left, long index) {
-        PartitionInfo.Reassignment change = new PartitionInfo.Reassignment(left, left);
-        return ReassignmentRules.heading(
-                partition.withReplicas(partition.replicas(), Optional.of(change)), left, left, index);
     }
 
     private static MetadataImage imageOf(Outcome outcome) {

@@ -67,9 +67,13 @@ final class TieredLogRules {
         if (!mayBeUploaded(topic)) {
             return recovery;
         }
+        return new Outcome.Changed(
+                changed.image().withPartition(topic.id(), needingRepair(partition)), changed.reply());
+    }
+
+    static PartitionInfo needingRepair(PartitionInfo partition) {
         TieredLogState state = partition.tiered().orElse(UNREPORTED);
-        PartitionInfo marked = partition.withTiered(new TieredLogState(state.directory(), state.startOffset(), true));
-        return new Outcome.Changed(changed.image().withPartition(topic.id(), marked), changed.reply());
+        return partition.withTiered(new TieredLogState(state.directory(), state.startOffset(), true));
     }
 
     static boolean mayBeUploaded(TopicInfo topic) {

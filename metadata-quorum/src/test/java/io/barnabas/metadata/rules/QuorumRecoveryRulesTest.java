@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.rules.Continuation.Kind;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.group.GroupRecord.ShareRun;
@@ -72,13 +73,23 @@ class QuorumRecoveryRulesTest {
         assertThat(partition.needsRepairFromBucket()).isFalse();
     }
 
+    private PartitionInfo choose(Kind kind, ReplicaName chosen, Integer... holders) {
+        apply(new MetadataCommand.ContinuePartitions(
+                List.of(new Continuation(TOPIC, 0, kind, chosen, List.of(holders)))));
+        return partition();
+    }
+
+    private ReplicaName nameOn(int node) {
+        return partition().members().nameOn(node).orElseThrow();
+    }
+
     @Test
-    void anOnlySurvivingReplicaKeepsItsNameAndIsRepairedFromTheBucket() {
-        create(3, 2, 4);
-        ReplicaName name = partition().members().nameOn(2).orElseThrow();
-
-        PartitionInfo partition = recover();
-
+    void aMinorityContinuesWithOneReplicaThatIsRepairedFromTheBucket() {
+        create(1, 2, 3, 4, 5);
+        ReplicaName name = nameOn(2);
+        assertThat(recover().members().current()).hasSize(5);
+        assertThat(RecoveryState.of(image).isChoosing()).isTrue();
+        PartitionInfo partition = choose(Kind.MINORITY, name, 1, 2);
         assertThat(partition.replicas()).containsExactly(2);
         assertThat(partition.members().current()).containsExactly(name);
         assertThat(partition.needsRepairFromBucket()).isTrue();
@@ -87,73 +98,51 @@ class QuorumRecoveryRulesTest {
     @Test
     void aPartitionWithoutSurvivorsGetsANewReplica() {
         create(3, 4, 5);
-
-        PartitionInfo partition = recover();
-
-        assertThat(partition.members().current()).containsExactly(new ReplicaName(1, INDEX));
+        recover();
+        PartitionInfo partition = choose(Kind.SALVAGE, new ReplicaName(1, 0));
+        assertThat(partition.members().current()).containsExactly(new ReplicaName(1, INDEX + 1));
         assertThat(partition.needsRepairFromBucket()).isTrue();
     }
 
     @Test
-    void severalSurvivorsKeepAllMembersUntilTheyHaveCompared() {
-        create(1, 2, 3, 4, 5);
-
-        PartitionInfo partition = recover();
-
-        assertThat(partition.members().current()).hasSize(5);
+    void theRestOfAMajorityKeepsItsFilesAsLearners() {
+        create(1, 2, 3);
+        ReplicaName first = nameOn(1);
+        apply(new MetadataCommand.ReassignPartition(TOPIC, 0, List.of(1, 4, 5), false));
+        recover();
+        PartitionInfo partition = choose(Kind.MAJORITY, nameOn(2), 1, 2);
         assertThat(partition.wanted()).containsExactly(1, 2);
+        assertThat(partition.members().voters()).containsExactly(2);
+        assertThat(partition.members().learners()).containsExactly(first);
+        assertThat(partition.minInsyncReplicas(2)).isEqualTo(2);
+        assertThat(partition.needsRepairFromBucket()).isFalse();
     }
 
     @Test
-    void aMoveToLostNodesIsTakenBack() {
+    void aMajorityProvesNothingDuringAChangeOfMembers() {
         create(1, 2, 3);
         apply(new MetadataCommand.ReassignPartition(TOPIC, 0, List.of(1, 4, 5), false));
         assertThat(QuorumRecoveryRules.fate(partition(), Set.of(1, 2))).isEqualTo(QuorumRecoveryRules.Fate.COMPLETE);
-        apply(new MetadataCommand.ChangeMembers(List.of(new MembersChange(
-                TOPIC, 0, partition().members().generation(), MembersChange.Kind.BEGIN, List.of(1, 4, 5)))));
-        assertThat(partition().members().next()).hasSize(3);
-        assertThat(QuorumRecoveryRules.fate(partition(), Set.of(1, 2))).isEqualTo(QuorumRecoveryRules.Fate.MINORITY);
-
-        PartitionInfo partition = recover();
-
-        assertThat(partition.members().next()).isEmpty();
-        assertThat(partition.replicas()).containsExactly(1, 2, 3);
-        assertThat(partition.removing()).containsExactly(3);
-    }
-
-    @Test
-    void theOldMembersCannotElectALeaderWithoutASurvivingNextMember() {
-        create(1, 2, 3);
-        apply(new MetadataCommand.ReassignPartition(TOPIC, 0, List.of(3, 4, 5), false));
-        changeMembers(MembersChange.Kind.BEGIN, 3, 4, 5);
-
-        image = QuorumRecoveryRules.recover(image, 1, Map.of(1, "a", 2, "b", 4, "d"), Map.of(3, "c", 5, "e"), INDEX);
-        changeMembers(MembersChange.Kind.TAKE_BACK);
-
-        assertThat(partition().members().next())
-                .as("node 4 may have the longest log")
-                .hasSize(3);
-        for (int node : List.of(1, 2, 4)) {
-            UUID id = new UUID(0, node);
-            apply(new MetadataCommand.RegisterNode(
-                    "cluster", node, new UUID(1, node), List.of(), "m", "p", Optional.empty(), id, Map.of(), 7));
-        }
-        apply(new MetadataCommand.RecoverPartition(TOPIC, 0, 4, Map.of(), true));
-        assertThat(partition().members().voters()).containsExactly(4);
-    }
-
-    @Test
-    void aLeaderOfBothMajoritiesMayTakeAChangeBack() {
-        create(1, 2, 3);
-        apply(new MetadataCommand.ReassignPartition(TOPIC, 0, List.of(1, 4, 5), false));
         changeMembers(MembersChange.Kind.BEGIN, 1, 4, 5);
-        image = QuorumRecoveryRules.recover(image, 1, Map.of(1, "a", 2, "b", 4, "d"), Map.of(3, "c", 5, "e"), INDEX);
-        assertThat(partition().members().next()).hasSize(3);
-
-        image = image.withPartition(TOPIC, partition().withLeader(4, 10_004));
+        assertThat(QuorumRecoveryRules.fate(partition(), Set.of(1, 2))).isEqualTo(QuorumRecoveryRules.Fate.MINORITY);
+        recover();
         changeMembers(MembersChange.Kind.TAKE_BACK);
+        assertThat(partition().members().next()).hasSize(3);
+    }
 
-        assertThat(partition().members().next()).isEmpty();
+    @Test
+    void inAPostponedPartitionOnlyReplicasThatExistVote() {
+        create(1, 2, 3);
+        recover();
+        PartitionInfo partition = choose(Kind.POSTPONED, nameOn(1), 1);
+        assertThat(partition.members().current()).hasSize(3);
+        assertThat(partition.members().voters()).containsExactly(1);
+    }
+
+    @Test
+    void aChoiceIsRefusedOutsideARecovery() {
+        assertThat(MetadataRules.apply(image, new MetadataCommand.ContinuePartitions(List.of()), INDEX))
+                .isInstanceOf(Outcome.Refused.class);
     }
 
     private void changeMembers(MembersChange.Kind kind, Integer... nodes) {
@@ -165,6 +154,7 @@ class QuorumRecoveryRulesTest {
     void aRepeatedRecoveryRemembersTheReplicationFactorAndWhoWasShutOut() {
         create(1, 3, 4);
         recover();
+        choose(Kind.MINORITY, nameOn(1), 1);
 
         image = QuorumRecoveryRules.recover(image, 1, Map.of(1, "a", 3, "new"), Map.of(2, "b"), 2 * INDEX);
 

@@ -18,12 +18,16 @@ public record RecoveryState(Map<String, String> values) {
 
     public static final ConfigResource RESOURCE = new ConfigResource.Recovery();
 
+    /** The key to unset when each partition has the replica with which it continues. */
+    public static final String CHOOSING = "choosing.replicas";
+
     private static final String FINISHING_NODE = "finishing.node";
     private static final String SURVIVOR = "survivor.";
     private static final String FACTOR = "replication.factor.";
     private static final String SHUT_OUT = "shut.out.";
     private static final String RETURNED = "returned.";
     private static final String RIVAL = "rival.";
+    private static final String SURVIVING_INDEX = "surviving.index";
 
     public RecoveryState {
         values = Map.copyOf(values);
@@ -41,11 +45,14 @@ public record RecoveryState(Map<String, String> values) {
      */
     public static RecoveryState begun(
             int finishingNode,
+            long survivingIndex,
             Map<Integer, String> survivors,
             Map<Integer, String> shutOut,
             Map<UUID, Integer> replicationFactors) {
         Map<String, String> values = new HashMap<>();
         values.put(FINISHING_NODE, Integer.toString(finishingNode));
+        values.put(SURVIVING_INDEX, Long.toString(survivingIndex));
+        values.put(CHOOSING, "true");
         survivors.forEach((node, address) -> values.put(SURVIVOR + node, address));
         shutOut.forEach((node, address) -> values.put(SHUT_OUT + node, address));
         replicationFactors.forEach((topic, factor) -> values.put(FACTOR + topic, factor.toString()));
@@ -55,6 +62,16 @@ public record RecoveryState(Map<String, String> values) {
     /** Whether partitions are still being brought back. Until then no node serves clients. */
     public boolean isUnfinished() {
         return finishingNode().isPresent();
+    }
+
+    /** Whether the survivors' replicas are still being compared. Until then none is created, removed or elected. */
+    public boolean isChoosing() {
+        return values.containsKey(CHOOSING);
+    }
+
+    /** The index of the image from which an unfinished recovery began; empty if an earlier release began it. */
+    public Optional<Long> survivingIndex() {
+        return Optional.ofNullable(values.get(SURVIVING_INDEX)).map(Long::valueOf);
     }
 
     /** The node that finishes the recovery; empty when that is done. */
@@ -100,7 +117,8 @@ public record RecoveryState(Map<String, String> values) {
     /** Returns the keys to unset when the recovery is finished. */
     public List<String> keysOfUnfinished() {
         return values.keySet().stream()
-                .filter(key -> Stream.of(FINISHING_NODE, SURVIVOR, FACTOR).anyMatch(key::startsWith))
+                .filter(key -> Stream.of(FINISHING_NODE, SURVIVING_INDEX, SURVIVOR, FACTOR)
+                        .anyMatch(key::startsWith))
                 .sorted()
                 .toList();
     }

@@ -56,7 +56,7 @@ public record ReplicaRemains(ReplicaCondition condition, End end, long lostOffse
         return replicas;
     }
 
-    private static ReplicaRemains of(DescribeLogDirsPartition described) {
+    static ReplicaRemains of(DescribeLogDirsPartition described) {
         ReplicaCondition condition = ReplicaCondition.of(described);
         return new TaggedFields(described.unknownTaggedFields())
                 .numbers(SURVEY_TAG, 3)

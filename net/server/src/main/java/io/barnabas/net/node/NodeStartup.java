@@ -175,9 +175,10 @@ final class NodeStartup {
         boolean isRecovering = RecoveryState.of(quorum.image()).isUnfinished();
         if (isRecovering) {
             obstacle = "the node is starting: waiting for the recovery of the metadata quorum to finish";
-            cluster.startDuties(broker, readiness, topics, control);
             RecoveryFinisher finisher = new RecoveryFinisher(broker, progress);
             stopSteps.add("the recovery", finisher::close);
+            await(finisher.chosen());
+            cluster.startDuties(broker, readiness, topics, control);
             await(finisher.finished());
         }
         clients.openListeners(listeners);

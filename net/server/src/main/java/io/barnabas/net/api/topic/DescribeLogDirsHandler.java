@@ -6,6 +6,7 @@ import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
 import io.barnabas.net.api.NamedPartitions;
 import io.barnabas.net.balance.Loads;
+import io.barnabas.net.client.HeldReplica;
 import io.barnabas.net.client.RemoteCondition;
 import io.barnabas.net.client.ReplicaCondition;
 import io.barnabas.net.client.ReplicaRemains;
@@ -76,6 +77,7 @@ public final class DescribeLogDirsHandler
         Predicate<PartitionReplica> wanted = wanted(request);
         Map<DescribeLogDirsResult, Map<String, DescribeLogDirsTopic>> topics = new IdentityHashMap<>();
         boolean isSurvey = ReplicaRemains.isAskedFor(request);
+        Map<UUID, Long> incarnations = isSurvey ? broker.partitions().incarnations() : Map.of();
         List<PartitionReplica> unplaced = new ArrayList<>();
         for (PartitionReplica replica : broker.partitions().replicas()) {
             if (wanted.test(replica)) {
@@ -87,9 +89,14 @@ public final class DescribeLogDirsHandler
                                 : Optional.empty())
                         .map(results::get)
                         .ifPresentOrElse(
-                                result -> topic(topics, result, replica)
-                                        .partitions()
-                                        .add(describe(replica, context.apiVersion())),
+                                result -> {
+                                    DescribeLogDirsPartition described = describe(replica, context.apiVersion());
+                                    if (isSurvey) {
+                                        UUID id = replica.partitionId();
+                                        HeldReplica.addTo(described, id, incarnations.getOrDefault(id, -1L));
+                                    }
+                                    topic(topics, result, replica).partitions().add(described);
+                                },
                                 () -> unplaced.add(replica));
             }
         }

@@ -5,26 +5,16 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.Causes;
-import io.barnabas.net.health.HealthCheck;
-import io.barnabas.net.health.rules.PartitionHealth;
-import io.barnabas.net.health.rules.Verdict;
 import io.barnabas.net.kafka.Broker;
-import io.barnabas.net.security.access.Access;
+import io.barnabas.net.node.recovery.rules.Loss;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,26 +27,36 @@ public final class RecoveryFinisher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryFinisher.class);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    /** After this time without progress the other partitions no longer wait for those that do not come back. */
-    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
-
     private final Broker broker;
     private final RecoveryProgress progress;
-    private final HealthCheck health;
+    private final PartitionRecovery partitions;
+    private final CompletableFuture<Void> chosen = new CompletableFuture<>();
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private final Thread thread;
-    /** The partitions that are left to the operator, since a replica is in an offline log directory; each with that one. */
-    private final Map<TopicPartition, String> postponed = new HashMap<>();
-
     private String awaited = "";
 
-    /** Starts the work, on a node that has registered and runs its replicas. */
+    /** Starts the work, on a node that has registered and has opened its replicas. */
     public RecoveryFinisher(Broker broker, RecoveryProgress progress) {
         this.broker = broker;
         this.progress = progress;
-        this.health = new HealthCheck(broker);
+        this.partitions = new PartitionRecovery(broker, new RecoveryProgress() {
+            @Override
+            public void waitsFor(String what) {
+                waitFor(what);
+            }
+
+            @Override
+            public void did(String what) {
+                tell(what);
+            }
+        });
         this.thread = Thread.ofVirtual().name("recovery").unstarted(this::run);
         thread.start();
+    }
+
+    /** Completes when the node may make its replicas match the metadata; fails when the node stops before. */
+    public CompletableFuture<Void> chosen() {
+        return chosen.acceptEither(finished, _ -> {});
     }
 
     /** Completes when the recovery is finished; fails when the node stops before. */
@@ -82,6 +82,9 @@ public final class RecoveryFinisher implements AutoCloseable {
 
     private void attempt() throws InterruptedException {
         RecoveryState state = RecoveryState.of(image());
+        if (!state.isChoosing()) {
+            chosen.complete(null);
+        }
         List<Integer> absent = state.survivors().keySet().stream()
                 .filter(node -> !image().isLive(node))
                 .toList();
@@ -94,7 +97,13 @@ public final class RecoveryFinisher implements AutoCloseable {
                     + " recover' again");
         } else {
             try {
-                finish(state);
+                if (state.isChoosing()) {
+                    partitions.choose();
+                    propose(new MetadataCommand.AlterConfigs(
+                            RecoveryState.RESOURCE, Map.of(), List.of(RecoveryState.CHOOSING)));
+                } else {
+                    finish(state);
+                }
             } catch (ExecutionException e) {
                 waitFor("another attempt: " + Causes.message(e));
             }
@@ -102,9 +111,8 @@ public final class RecoveryFinisher implements AutoCloseable {
     }
 
     private void finish(RecoveryState state) throws InterruptedException, ExecutionException {
-        waitFor("the partitions to elect their leaders");
-        Verdict verdict = bringBackPartitions(state);
-        for (String change : new GroupRewind(broker).limitToLogs(verdict.unavailable())) {
+        PartitionRecovery.Result result = partitions.await();
+        for (String change : new GroupRewind(broker).limitToLogs(result.ends())) {
             tell(change);
         }
         propose(new MetadataCommand.SetReplicationFactors(state.replicationFactors()));
@@ -115,75 +123,13 @@ public final class RecoveryFinisher implements AutoCloseable {
                         new ConfigResource.Node(node), Map.of(NodeOverrides.DECOMMISSIONED, "true"), List.of()));
             }
         }
-        List<String> failures =
-                verdict.unavailable().stream().map(this::failure).toList();
-        failures.forEach(LOG::error);
-        progress.finished(verdict.partitions().total(), failures);
+        result.failures().forEach(LOG::error);
+        result.losses().stream()
+                .filter(loss -> loss.extent() == Loss.Extent.HELD)
+                .forEach(loss -> LOG.error(loss.sentence()));
+        progress.finished(result.ends().size() + result.failures().size(), result.failures(), result.losses());
         propose(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, Map.of(), state.keysOfUnfinished()));
         LOG.info("the recovery of the metadata quorum is finished");
-    }
-
-    private String failure(PartitionHealth partition) {
-        String directory = postponed.get(nameOf(partition));
-        return partition.name() + " cannot commit: "
-                + (directory == null
-                        ? partition.cause().description()
-                        : "a replica is in the offline log directory " + directory
-                                + ". Restore the directory and restart the node, or abandon the replica with"
-                                + " 'barnabas partition recover " + partition.name() + "'");
-    }
-
-    private static TopicPartition nameOf(PartitionHealth partition) {
-        return new TopicPartition(partition.topic(), partition.partition());
-    }
-
-    /**
-     * Returns the last verdict, when all partitions but the postponed ones commit without the lost nodes, or nothing has
-     * changed for too long.
-     */
-    private Verdict bringBackPartitions(RecoveryState state) throws InterruptedException, ExecutionException {
-        int fewest = Integer.MAX_VALUE;
-        long changedNs = System.nanoTime();
-        while (true) {
-            List<Integer> lost = lostNodes(state);
-            Set<UUID> shrinking = new HashSet<>(image().partitionIds(
-                            partition -> partition.replicas().stream().anyMatch(lost::contains)));
-            Verdict verdict = health.verdict(Access.OPEN).get();
-            List<PartitionHealth> due = new ArrayList<>();
-            for (PartitionHealth partition : verdict.unavailable()) {
-                if (postponed.containsKey(nameOf(partition))) {
-                    idOf(partition).ifPresent(shrinking::remove);
-                } else {
-                    due.add(partition);
-                }
-            }
-            int left = due.size() + shrinking.size();
-            if (left < fewest) {
-                fewest = left;
-                changedNs = System.nanoTime();
-            }
-            if (left == 0 || System.nanoTime() - changedNs > STALL_TIMEOUT.toNanos()) {
-                return verdict;
-            }
-            waitFor(due.size() + " partitions to get a leader, and " + shrinking.size()
-                    + " to drop their lost replicas");
-            // A survivor that is away again may have the best replica.
-            if (state.survivors().keySet().stream().allMatch(image()::isLive)) {
-                ReplicaElection.Outcome outcome = new ReplicaElection(broker)
-                        .recover(due.stream()
-                                .filter(partition -> partition.cause().lacksMajority())
-                                .toList());
-                outcome.recovered().forEach(this::tell);
-                postponed.putAll(outcome.postponed());
-            } else {
-                changedNs = System.nanoTime();
-            }
-            Thread.sleep(PAUSE);
-        }
-    }
-
-    private Optional<UUID> idOf(PartitionHealth partition) {
-        return image().topic(partition.topic()).map(topic -> PartitionIds.of(topic.id(), partition.partition()));
     }
 
     /** Returns the nodes that are still registered, although they were shut out and no new node has taken their ids. */

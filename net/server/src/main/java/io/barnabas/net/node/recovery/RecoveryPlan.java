@@ -1,6 +1,8 @@
 package io.barnabas.net.node.recovery;
 
+import io.barnabas.net.node.recovery.rules.Loss;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
@@ -21,6 +23,20 @@ public record RecoveryPlan(
         List<String> offlineDirectories,
         Nodes nodes,
         Partitions partitions) {
+
+    /** Returns a sentence for each loss that this plan did not announce. */
+    public List<String> unannounced(List<Loss> losses) {
+        Set<String> all = Set.copyOf(partitions.withoutReplica());
+        Set<String> newest = Set.copyOf(partitions.minority());
+        return losses.stream()
+                .filter(loss -> switch (loss.extent()) {
+                    case NEWEST -> !newest.contains(loss.partition()) && !all.contains(loss.partition());
+                    case ANY -> !all.contains(loss.partition());
+                    case HELD -> true;
+                })
+                .map(Loss::sentence)
+                .toList();
+    }
 
     /**
      * The fate of the nodes.

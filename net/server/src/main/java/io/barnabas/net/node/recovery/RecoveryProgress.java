@@ -1,5 +1,6 @@
 package io.barnabas.net.node.recovery;
 
+import io.barnabas.net.node.recovery.rules.Loss;
 import java.util.List;
 
 /** Hears how a node finishes a recovery. The node's log has the same. */
@@ -18,5 +19,5 @@ public interface RecoveryProgress {
      *
      * @param failures a sentence for each partition that cannot commit
      */
-    default void finished(int partitions, List<String> failures) {}
+    default void finished(int partitions, List<String> failures, List<Loss> losses) {}
 }

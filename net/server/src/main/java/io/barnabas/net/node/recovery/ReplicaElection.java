@@ -1,122 +1,85 @@
 package io.barnabas.net.node.recovery;
 
+import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.Continuation;
+import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.client.ReplicaChoice;
+import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.RecoveryState;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.client.HeldReplica;
 import io.barnabas.net.client.ReplicaCondition;
-import io.barnabas.net.client.ReplicaRemains;
-import io.barnabas.net.client.rules.SurvivorRule;
-import io.barnabas.net.health.rules.PartitionHealth;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.node.recovery.rules.PartitionChoice;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
-import org.apache.kafka.common.message.ElectLeadersResponseData;
-import org.apache.kafka.common.protocol.Errors;
 
-/** Has partitions without a majority continue with the replica that {@link SurvivorRule} chooses, as 'partition recover' does. */
+/** Asks the survivors which replicas they hold, and stores the {@link PartitionChoice}s in the metadata. */
 record ReplicaElection(Broker broker) {
 
     /** A node reads the whole logs of its failed replicas before it answers. */
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
-    private static final int AT_ONCE = 200;
+    private static final int AT_ONCE = 2_000;
 
     /**
-     * The result of one attempt.
+     * Returns the replicas of all survivors, by partition id.
      *
-     * @param recovered a sentence for each partition that was recovered
-     * @param postponed the partitions that were left as they are, since a replica in an offline log directory may hold the most
-     *     records; each with that directory and its node
+     * @throws ExecutionException when a survivor does not answer; it may have the best replicas
      */
-    record Outcome(List<String> recovered, Map<TopicPartition, String> postponed) {}
+    Map<UUID, List<HeldReplica>> survey(Set<Integer> survivors) throws InterruptedException, ExecutionException {
+        List<HeldReplica> held = new ArrayList<>();
+        for (int id : survivors) {
+            NodeInfo node = broker.quorum().image().node(id).orElseThrow();
+            DescribeLogDirsResponseData answer = (DescribeLogDirsResponseData) broker.peers()
+                    .ask(node, ReplicaCondition.FIRST_VERSION, HeldReplica.request(), TIMEOUT)
+                    .get();
+            if (answer.results().isEmpty()) {
+                throw new ExecutionException(new IOException("node " + id + " has not listed its log directories"));
+            }
+            held.addAll(HeldReplica.in(id, answer));
+        }
+        return held.stream().collect(Collectors.groupingBy(HeldReplica::partitionId));
+    }
 
-    Outcome recover(List<PartitionHealth> partitions) throws InterruptedException, ExecutionException {
-        Outcome outcome = new Outcome(new ArrayList<>(), new HashMap<>());
-        for (List<TopicPartition> some : partitions.stream()
-                .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
+    /** Chooses for some partitions, and returns when the metadata has the result. */
+    Map<TopicPartition, PartitionChoice> choose(Collection<UUID> partitionIds, Map<UUID, List<HeldReplica>> held)
+            throws InterruptedException, ExecutionException {
+        MetadataImage image = broker.quorum().image();
+        long survivingIndex = RecoveryState.of(image).survivingIndex().orElseThrow();
+        Map<TopicPartition, PartitionChoice> choices = new LinkedHashMap<>();
+        for (UUID id : partitionIds) {
+            TopicInfo topic = image.topicOf(id).orElseThrow();
+            PartitionInfo partition = image.partitionOf(id).orElseThrow();
+            choices.put(
+                    new TopicPartition(topic.name(), partition.partition()),
+                    PartitionChoice.of(
+                            topic, partition, held.getOrDefault(id, List.of()), survivingIndex, broker.nodeId()));
+        }
+        for (List<Continuation> some : choices.values().stream()
+                .map(PartitionChoice::continuation)
                 .gather(Gatherers.windowFixed(AT_ONCE))
                 .toList()) {
-            List<CompletableFuture<Optional<String>>> elections = new ArrayList<>();
-            Map<Integer, DescribeLogDirsResponseData> answers = survey(some);
-            outcome.postponed().putAll(inOfflineDirectories(answers));
-            remains(answers).forEach((partition, replicas) -> {
-                if (!outcome.postponed().containsKey(partition)) {
-                    elections.add(elect(partition, replicas));
-                }
-            });
-            for (CompletableFuture<Optional<String>> election : elections) {
-                election.get().ifPresent(outcome.recovered()::add);
+            if (broker.quorum()
+                            .propose(new MetadataCommand.ContinuePartitions(some))
+                            .get()
+                    instanceof CommandResult.Refused refused) {
+                throw new ExecutionException(new IOException(refused.message()));
             }
         }
-        return outcome;
-    }
-
-    private Map<Integer, DescribeLogDirsResponseData> survey(List<TopicPartition> partitions)
-            throws InterruptedException, ExecutionException {
-        Map<Integer, DescribeLogDirsResponseData> answers = new HashMap<>();
-        for (NodeInfo node : broker.quorum().image().nodes().values()) {
-            if (!node.fenced()) {
-                answers.put(node.id(), (DescribeLogDirsResponseData) broker.peers()
-                        .ask(node, ReplicaCondition.FIRST_VERSION, ReplicaRemains.request(partitions), TIMEOUT)
-                        .get());
-            }
-        }
-        return answers;
-    }
-
-    /** Returns the partitions that have a replica in an offline log directory, each with that directory and its node. */
-    static Map<TopicPartition, String> inOfflineDirectories(Map<Integer, DescribeLogDirsResponseData> answers) {
-        Map<TopicPartition, String> places = new HashMap<>();
-        answers.forEach((node, answer) -> answer.results().stream()
-                .filter(directory -> directory.errorCode() != Errors.NONE.code())
-                .forEach(directory -> directory
-                        .topics()
-                        .forEach(topic -> topic.partitions()
-                                .forEach(partition -> places.put(
-                                        new TopicPartition(topic.name(), partition.partitionIndex()),
-                                        directory.logDir() + " of node " + node)))));
-        return places;
-    }
-
-    private static Map<TopicPartition, Map<Integer, ReplicaRemains>> remains(
-            Map<Integer, DescribeLogDirsResponseData> answers) {
-        Map<TopicPartition, Map<Integer, ReplicaRemains>> remains = new HashMap<>();
-        answers.forEach((node, answer) -> ReplicaRemains.in(answer)
-                .forEach((partition, replica) ->
-                        remains.computeIfAbsent(partition, _ -> new HashMap<>()).put(node, replica)));
-        return remains;
-    }
-
-    private CompletableFuture<Optional<String>> elect(TopicPartition partition, Map<Integer, ReplicaRemains> replicas) {
-        MetadataImage image = broker.quorum().image();
-        int best = new SurvivorRule(replicas).best().orElseThrow();
-        ReplicaRemains chosen = Objects.requireNonNull(replicas.get(best));
-        String outcome = partition.topic() + ":" + partition.partition() + " continues with the replica on node " + best
-                + (chosen.keptOffsets() == 0
-                        ? ", which holds no records"
-                        : ", which ends at offset " + chosen.end().offset())
-                + chosen.failure()
-                        .map(reason -> ". That replica has failed, and its unreadable records are lost: " + reason)
-                        .orElse("");
-        return broker.peers()
-                .ask(
-                        image.node(broker.nodeId()).orElseThrow(),
-                        ReplicaChoice.FIRST_VERSION,
-                        ReplicaChoice.request(partition, best),
-                        TIMEOUT)
-                .thenApply(answer ->
-                        ReplicaChoice.refusal((ElectLeadersResponseData) answer).isEmpty()
-                                ? Optional.of(outcome)
-                                : Optional.empty());
+        return choices;
     }
 }
