@@ -15,6 +15,7 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,7 +95,16 @@ public final class RandomCommands {
                         random.nextInt(100),
                         random.nextBoolean());
             case 33 -> new MetadataCommand.SetReplicationFactors(Map.of(topicId(image), random.nextInt(5)));
-            case 34, 35 -> startMove(image);
+            case 34 -> startMove(image);
+            case 35 ->
+                random.nextBoolean()
+                        ? startMove(image)
+                        : new MetadataCommand.ContinuePartitions(List.of(new Continuation(
+                                topicId(image),
+                                0,
+                                Continuation.Kind.values()[random.nextInt(4)],
+                                new ReplicaName(node(), random.nextInt(100)),
+                                List.of(node()))));
             case 36 ->
                 new MetadataCommand.EndMoves(
                         random.nextInt(1, 100),
