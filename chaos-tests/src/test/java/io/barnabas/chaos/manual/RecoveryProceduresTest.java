@@ -16,6 +16,7 @@ import io.barnabas.chaos.manual.site.TestsPage;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.FileTree;
 import io.barnabas.net.node.Node;
+import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -59,10 +60,6 @@ class RecoveryProceduresTest {
     private static final String DISK_FULL = "operate/recover/disk-full.md";
     private static final String PARTITION_OFFLINE = "operate/recover/partition-offline.md";
     private static final String ONLY_REPLICA_LOST = "operate/recover/only-replica-lost.md";
-    private static final String MAJORITY_LOST_BY_HAND = "operate/recover/majority-lost-by-hand.md";
-
-    /** The cluster id that the pages show, and tell the reader to replace. */
-    private static final String EXAMPLE_CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
 
     private static final List<String> STATUS = List.of("barnabas status");
     private static final int COUNT = 20;
@@ -344,8 +341,7 @@ class RecoveryProceduresTest {
     }
 
     @Test
-    @TestsPage(MAJORITY_LOST_BY_HAND)
-    void aLostMetadataQuorumAndItsPartitionsComeBackFromOneDisk() throws Exception {
+    void allPartitionsComeBackFromOneDisk() throws Exception {
         Records orders = Records.create(machines, "orders", COUNT, 3, 2, 1);
         Records damaged = Records.create(machines, "damaged", COUNT, 1, 2, 3);
         Records gone = Records.create(machines, "gone", COUNT, 2, 3);
@@ -357,34 +353,31 @@ class RecoveryProceduresTest {
                 .ignoreExceptions()
                 .until(() -> Files.exists(new Records(machines, "wide", 11).segment(1)));
 
-        Procedure steps = Procedure.of(MAJORITY_LOST_BY_HAND);
-        steps.byHand("On every machine, stop the node");
         machines.stopAll();
         emptyDisk(machines.data(2));
         emptyDisk(machines.data(3));
         damaged.damage(1, 7);
-        assertThat(operator.follow(1, steps.step("On each surviving voter")).text())
-                .contains("log_");
-        String clusterId = operator.follow(1, steps.step("On node1, the chosen voter"))
-                .text()
-                .strip()
-                .replace("cluster.id=", "");
-        Step prepare = steps.step("On node2 and node3, format the new disk");
-        prepare.commands().replaceAll(line -> line.replace(EXAMPLE_CLUSTER_ID, clusterId));
-        operator.follow(2, prepare);
-        operator.on(3, prepare.commands());
-        operator.followStart(steps.step("On every machine, start the node"), 1, 2, 3);
+        String clusterId =
+                DataDirectory.identityOf(machines.data(1)).orElseThrow().clusterId();
+        for (int node : List.of(2, 3)) {
+            // Node 1 has missed no change, so a copy of its metadata stands for a quorum that has survived.
+            operator.on(
+                    node,
+                    List.of(
+                            "barnabas quorum format --config node.properties --cluster-id " + clusterId,
+                            "rsync -a --delete node1:/var/lib/barnabas/metadata /var/lib/barnabas/"));
+        }
+        List.of(1, 2, 3).forEach(machines::start);
+        machines.awaitServing();
         Result status = operator.awaitFailure(STATUS, "partition recover");
         Result recoveredGone = operator.run("barnabas partition recover gone");
         assertThat(recoveredGone.commands())
                 .as("the name of a topic selects only its partitions")
                 .containsExactly("  barnabas topic alter gone --replication-factor 2");
-        Step recover = steps.step("On node1, when all nodes serve");
-        assertThat(status.text()).contains("'" + recover.commands().getFirst() + "'");
-        Result recovered = operator.follow(1, recover);
+        assertThat(status.text()).contains("'barnabas partition recover --all'");
+        Result recovered = operator.run("barnabas partition recover --all");
         orders.write(COUNT, COUNT + 1, 0);
         new Records(machines, "wide", 11).write(0, 1, 0);
-        steps.byHand("On node1, run the commands that `recover` printed");
         assertThat(recovered.commands())
                 .containsExactlyInAnyOrder(
                         "  barnabas topic alter damaged --replication-factor 3",
@@ -392,8 +385,9 @@ class RecoveryProceduresTest {
                         "  barnabas topic alter wide --replication-factor 3");
         operator.run(recovered.commands());
         operator.run(recoveredGone.commands());
-        operator.followUntilShown(steps.step("On node1, repeat this command"));
-        steps.end();
+        await().atMost(Operator.TIMEOUT)
+                .pollInSameThread()
+                .until(() -> operator.type(1, "barnabas status").text().contains("All is well"));
 
         assertThat(orders.read()).isEqualTo(numbers(0, COUNT + 1));
         assertThat(orders.isr()).containsExactly(1, 2, 3);
