@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.Parameters;
@@ -20,6 +21,7 @@ import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.GroupInfoReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.TimeDuration;
 
 /** Asks nodes how far their metadata logs go, over connections of its own. It needs no running quorum. */
@@ -41,8 +43,46 @@ public final class NodePoll {
     public static Map<Integer, Answer> ask(Map<Integer, String> addresses, RaftProperties raft, Parameters transport)
             throws IOException {
         Map<Integer, Answer> answers = new TreeMap<>();
+        poll(addresses, raft, transport).forEach((id, answer) -> {
+            int node = RaftPeers.nodeId(id);
+            answers.put(
+                    node,
+                    switch (answer) {
+                        case VoterPolls.Answer.Silent silent -> new Answer.Silent(silent.reason());
+                        case VoterPolls.Answer.Empty _ -> new Answer.Empty();
+                        case VoterPolls.Answer.Holds holds -> holds(node, holds.info());
+                    });
+        });
+        return answers;
+    }
+
+    /**
+     * Returns the Raft addresses of the voters and listeners of a node's quorum, by node id.
+     *
+     * @throws IOException when the node does not answer, or its quorum does not work
+     */
+    public static Map<Integer, String> members(int node, String address, RaftProperties raft, Parameters transport)
+            throws IOException {
+        VoterPolls.Answer answer = poll(Map.of(node, address), raft, transport).get(RaftPeers.peerId(node));
+        if (answer instanceof VoterPolls.Answer.Silent(String reason)) {
+            throw new IOException(reason);
+        }
+        if (!(answer instanceof VoterPolls.Answer.Holds holds)
+                || leader(node, holds.info().getRoleInfoProto()).isEmpty()) {
+            throw new IOException("the metadata quorum of node " + node + " has no leader");
+        }
+        Members members = holds.members()
+                .orElseThrow(() -> new IOException("the metadata quorum of node " + node + " is changing its members"));
+        Map<Integer, String> addresses = new TreeMap<>();
+        Stream.concat(members.voters().stream(), members.listeners().stream())
+                .forEach(peer -> addresses.put(RaftPeers.nodeId(peer.getId()), peer.getAddress()));
+        return addresses;
+    }
+
+    private static Map<RaftPeerId, VoterPolls.Answer> poll(
+            Map<Integer, String> addresses, RaftProperties raft, Parameters transport) throws IOException {
         if (addresses.isEmpty()) {
-            return answers;
+            return Map.of();
         }
         List<RaftPeer> peers = addresses.entrySet().stream()
                 .map(node -> RaftPeer.newBuilder()
@@ -57,18 +97,8 @@ public final class NodePoll {
                 .setProperties(properties)
                 .setParameters(transport)
                 .build()) {
-            new VoterPolls(client, new AtomicLong()::incrementAndGet).ask(peers).forEach((id, answer) -> {
-                int node = RaftPeers.nodeId(id);
-                answers.put(
-                        node,
-                        switch (answer) {
-                            case VoterPolls.Answer.Silent silent -> new Answer.Silent(silent.reason());
-                            case VoterPolls.Answer.Empty _ -> new Answer.Empty();
-                            case VoterPolls.Answer.Holds holds -> holds(node, holds.info());
-                        });
-            });
+            return new VoterPolls(client, new AtomicLong()::incrementAndGet).ask(peers);
         }
-        return answers;
     }
 
     private static Answer holds(int node, GroupInfoReply info) {

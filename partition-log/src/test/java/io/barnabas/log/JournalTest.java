@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.directory.LogDirectoryConfig;
 import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.journal.JournalConfig;
 import io.barnabas.log.replication.PartitionHost;
+import io.barnabas.log.replication.ReplicaRetirement;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.DiskFaults;
 import java.io.IOException;
@@ -222,6 +224,35 @@ class JournalTest {
         TestFolders.delete(journal().resolveSibling("partitions"));
         Files.delete(hosts.directory(NODE).resolve("replica-places"));
         assertJournalIsSetAside(hosts.open(NODE, LogConfig.DEFAULT));
+    }
+
+    @Test
+    void aStoppedNodeSetsItsReplicasAsideWithTheirBatches() throws Exception {
+        losePower();
+        assertThat(retireAll()).isEmpty();
+        assertThat(retireAll()).isEmpty();
+        PartitionHost host = hosts.open(NODE, LogConfig.DEFAULT);
+        assertJournalIsSetAside(host);
+        assertThat(host.replicas()).isEmpty();
+    }
+
+    @Test
+    void aStoppedNodeWarnsOfBatchesThatItCannotSetAside() throws Exception {
+        losePower();
+        damageRound(2);
+        assertThat(retireAll()).singleElement().asString().contains("the journal is damaged");
+    }
+
+    /** Returns the warnings. */
+    private List<String> retireAll() throws IOException {
+        Path home = hosts.directory(NODE);
+        List<String> warnings = new ArrayList<>();
+        ReplicaRetirement.retireAll(
+                List.of(new LogDirectoryConfig(home.getFileName().toString(), home, Optional.empty())),
+                home.resolve("replica-places"),
+                disk,
+                warnings::add);
+        return warnings;
     }
 
     private void assertJournalIsSetAside(PartitionHost host) {

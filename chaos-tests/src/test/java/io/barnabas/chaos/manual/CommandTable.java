@@ -132,6 +132,7 @@ final class CommandTable {
             DESTROYS | link delete            | missing                                  | !no link 'missing'
             DESTROYS | upgrade finish         |                                          | level
             DESTROYS | quorum recover         | --config CONFIG                          | !needs no recovery
+            DESTROYS | quorum rejoin          | --config CONFIG --to 2@127.0.0.1:1       | !node 1 is running
 
             REPORTS  | quorum bootstrap, quorum join-token, follow, restore, chaos run, chaos replay
             REPORTS  | link create, set-aside restore

@@ -217,6 +217,7 @@ final class Operator {
         return switch (word) {
             case "node.properties", Machine.SETTINGS ->
                 machines.settings(machine).toString();
+            case "1@node1:9192" -> "1@" + machines.address(1, Machines.Port.METADATA);
             case "node1:9092" -> machines.bootstrap();
             default ->
                 word.replace("node1:" + DATA, machines.data(1).toString())

@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
             QuorumAddVoterCommand.class,
             QuorumRemoveVoterCommand.class,
             QuorumTransferCommand.class,
-            QuorumRecoverCommand.class
+            QuorumRecoverCommand.class,
+            QuorumRejoinCommand.class
         })
 public final class QuorumCommand {}

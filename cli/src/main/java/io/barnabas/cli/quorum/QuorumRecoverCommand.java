@@ -128,7 +128,7 @@ final class QuorumRecoverCommand implements Runnable {
     }
 
     /** The command writes as the node does, and the node could not open files that belong to root. */
-    private void requireNodeUser(NodeConfig node) throws IOException {
+    static void requireNodeUser(NodeConfig node) throws IOException {
         NodeUser.of(node.metadataDir(), node.metadataDir()).account().ifPresent(account -> {
             String user = account.owner().getName();
             throw new CommandFailedException(node.metadataDir() + " belongs to the user " + user

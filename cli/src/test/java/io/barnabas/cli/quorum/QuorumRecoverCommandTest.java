@@ -16,7 +16,6 @@ import io.barnabas.cli.local.ReservedPorts;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.cli.shared.FileTree;
 import io.barnabas.cli.shared.KnownClusters;
 import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.net.node.data.DataDirectory;
@@ -218,10 +217,11 @@ class QuorumRecoverCommandTest {
 
     private void addOneNodeUnderItsOldIdAndOneUnderANewOne() throws Exception {
         String clusterId = DataDirectory.identityOf(data(1)).orElseThrow().clusterId();
-        FileTree.delete(data(2));
-        Run format = Run.of("quorum", "format", "--config", settings(2), "--cluster-id", clusterId);
-        assertThat(format.exit()).as("%s", format).isZero();
-
+        String survivor =
+                "1@" + NodeConfig.read(cluster.node(1).settings()).raft().metadataAddress();
+        Run rejoin = Run.of("quorum", "rejoin", "--config", settings(2), "--to", survivor, "--yes");
+        assertThat(rejoin.exit()).as("%s", rejoin).isZero();
+        assertThat(rejoin.out()).containsPattern("Node 2 has [1-9]\\d* set-aside log");
         Optional<JoinToken> token =
                 Optional.of(new NodeSecurity(cluster.node(1).settings()).invite(clusterId, List.of(LocalCluster.HOST)));
         JoinTarget target = JoinTarget.at(cluster.node(1).address(), token, TIMEOUT);

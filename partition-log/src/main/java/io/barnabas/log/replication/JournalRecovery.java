@@ -152,6 +152,11 @@ final class JournalRecovery implements ReplicaLog.Replay {
         replayed.add(partition);
     }
 
+    /** The damage of the journal; it is known only for one that has its mark. */
+    Optional<String> damage() throws IOException {
+        return directory.journalMark().flatMap(_ -> scan.damage());
+    }
+
     /** The replicas that still need the journal. */
     List<UUID> unreplayed() {
         return scan.partitions().stream()

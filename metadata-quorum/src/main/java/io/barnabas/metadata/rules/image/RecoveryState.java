@@ -114,6 +114,13 @@ public record RecoveryState(Map<String, String> values) {
         return Map.of(RIVAL + node, Long.toString(nowMs));
     }
 
+    /** Returns the keys to unset when a rival or excluded node has rejoined. */
+    public List<String> keysOfReports(int node) {
+        return Stream.of(RIVAL + node, RETURNED + node)
+                .filter(values::containsKey)
+                .toList();
+    }
+
     /** Returns the keys to unset when the recovery is finished. */
     public List<String> keysOfUnfinished() {
         return values.keySet().stream()

@@ -81,10 +81,15 @@ public final class DataDirectories implements AutoCloseable {
      *     process, or has logs that this release cannot read
      */
     public static DataDirectories open(NodeConfig config) throws DataDirectoryException {
+        return open(config, config.nodeId());
+    }
+
+    /** As {@link #open(NodeConfig)}, for directories that may have another node id until they are {@linkplain #renew renewed}. */
+    public static DataDirectories open(NodeConfig config, int storedNodeId) throws DataDirectoryException {
         for (Path path : config.logDirs()) {
             requireKnownLogs(path);
         }
-        DataDirectories directories = new DataDirectories(DataDirectory.open(config.metadataDir(), config.nodeId()));
+        DataDirectories directories = new DataDirectories(DataDirectory.open(config.metadataDir(), storedNodeId));
         try {
             checkMetadata(config);
             Files.createDirectories(directories.metadata.metadata());
@@ -134,7 +139,7 @@ public final class DataDirectories implements AutoCloseable {
         Map<String, String> before = Map.copyOf(known);
         Set<String> ids = new HashSet<>();
         for (Path path : config.logDirs()) {
-            LogDirectoryConfig directory = openOne(path, before);
+            LogDirectoryConfig directory = openOne(path, before, config.nodeId());
             logDirectories.add(directory);
             if (directory.offline().isEmpty()) {
                 if (!ids.add(directory.id())) {
@@ -151,7 +156,7 @@ public final class DataDirectories implements AutoCloseable {
         }
     }
 
-    private LogDirectoryConfig openOne(Path path, Map<String, String> known) throws DataDirectoryException {
+    private LogDirectoryConfig openOne(Path path, Map<String, String> known, int nodeId) throws DataDirectoryException {
         if (path.equals(metadata.path())) {
             return new LogDirectoryConfig(metadata.id(), path, Optional.empty());
         }
@@ -178,15 +183,18 @@ public final class DataDirectories implements AutoCloseable {
                 }
                 DataDirectory.format(path, metadata.identity());
                 LOG.info("formatted the new log directory {}", path);
-            } else if (!identity.get().equals(metadata.identity())) {
+            } else if (!identity.get().equals(metadata.identity())
+                    && !identity.get()
+                            .equals(new DataDirectory.Identity(
+                                    metadata.identity().clusterId(), nodeId))) {
                 throw DataDirectoryException.misuse(
                         path + " belongs to node " + identity.get().nodeId() + " of cluster "
                                 + identity.get().clusterId() + ", but " + metadata.path() + " belongs to node "
                                 + metadata.identity().nodeId() + " of cluster "
                                 + metadata.identity().clusterId() + "; correct log.dirs");
             }
-            DataDirectory directory =
-                    DataDirectory.open(path, metadata.identity().nodeId());
+            DataDirectory directory = DataDirectory.open(
+                    path, identity.orElse(metadata.identity()).nodeId());
             opened.add(directory);
             return new LogDirectoryConfig(directory.id(), path, Optional.empty());
         } catch (DataDirectoryException e) {
@@ -232,6 +240,16 @@ public final class DataDirectories implements AutoCloseable {
         StringWriter text = new StringWriter();
         properties.store(text, "Log directories that this node has used: directory.id=path");
         DurableFile.replace(file, text.toString());
+    }
+
+    /**
+     * Formats the directories again for a node id, with new directory ids, and leaves their other files. They must be closed next.
+     * The metadata directory is the last, so that it has the former node id as long as any other has.
+     */
+    public void renew(int nodeId) throws IOException {
+        for (DataDirectory directory : opened.reversed()) {
+            directory.renew(nodeId);
+        }
     }
 
     /** The directory of the metadata quorum's storage. */

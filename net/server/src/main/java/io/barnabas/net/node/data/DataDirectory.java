@@ -288,6 +288,14 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    void renew(int nodeId) throws IOException {
+        write(
+                path,
+                new Identity(identity.clusterId(), nodeId),
+                FeatureLevels.OLDEST,
+                UUID.randomUUID().toString());
+    }
+
     void raiseFeatureLevel(int level) {
         try {
             write(path, identity, level, id);

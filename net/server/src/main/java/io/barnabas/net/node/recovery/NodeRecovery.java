@@ -34,6 +34,11 @@ public final class NodeRecovery implements RecoveryGate {
     private final int nodeId;
     private final RecoveryFiles files;
     private final Runnable restart;
+
+    /** The history that the node has left by a {@link Rejoin}. */
+    private final RecoveryEpoch left;
+
+    private final boolean isRejoining;
     private final CompletableFuture<MetadataQuorum> quorum = new CompletableFuture<>();
     private final AtomicBoolean isSuperseded = new AtomicBoolean();
     /** When other nodes were last reported, by {@link System#nanoTime}. */
@@ -41,7 +46,10 @@ public final class NodeRecovery implements RecoveryGate {
 
     private volatile RecoveryEpoch own;
 
-    private NodeRecovery(DataDirectories directories, RecoveryEpoch own, Runnable restart) {
+    private NodeRecovery(DataDirectories directories, RecoveryEpoch own, Runnable restart) throws IOException {
+        Optional<RecoveryEpoch> rejoinedFrom = new RejoinMark(directories).left();
+        this.left = rejoinedFrom.orElse(RecoveryEpoch.NONE);
+        this.isRejoining = rejoinedFrom.isPresent() && isBlank(directories);
         this.nodeId = directories.metadata().identity().nodeId();
         this.files = RecoveryFiles.of(directories);
         this.own = own;
@@ -60,11 +68,11 @@ public final class NodeRecovery implements RecoveryGate {
 
     /** Finishes what an earlier run has begun, and returns the node's epoch. */
     static RecoveryEpoch settle(DataDirectories directories) throws IOException {
+        new RejoinMark(directories).requireFinished();
         RecoveryFiles files = RecoveryFiles.of(directories);
         files.finishCommit();
         RecoveryEpoch own = files.epoch();
-        boolean isBlank = !StoredMetadata.exists(directories.metadata().metadata())
-                && WrittenReplica.allIn(directories).isEmpty();
+        boolean isBlank = isBlank(directories);
         int nodeId = directories.metadata().identity().nodeId();
         RecoveryEpoch heard = files.pending().orElse(own);
         Claim claim = heard.claimOn(nodeId, own);
@@ -80,6 +88,11 @@ public final class NodeRecovery implements RecoveryGate {
         }
         files.adopt(own);
         return own;
+    }
+
+    static boolean isBlank(DataDirectories directories) throws IOException {
+        return !StoredMetadata.exists(directories.metadata().metadata())
+                && WrittenReplica.allIn(directories).isEmpty();
     }
 
     static String shutOut(int nodeId, RecoveryEpoch by) {
@@ -108,7 +121,7 @@ public final class NodeRecovery implements RecoveryGate {
     @Override
     public void met(int node, RecoveryEpoch other) {
         RecoveryEpoch now = own;
-        if (other.claimOn(nodeId, now) != Claim.NONE) {
+        if (other.claimOn(nodeId, now) != Claim.NONE && !RejoinMark.voidsClaim(nodeId, left, now, other)) {
             if (isSuperseded.compareAndSet(false, true)) {
                 Thread.ofPlatform().name("recovery-epoch").start(() -> giveWayTo(node, other));
             }
@@ -173,6 +186,15 @@ public final class NodeRecovery implements RecoveryGate {
     public synchronized void registered() throws IOException {
         if (files.pending().equals(Optional.of(own))) {
             files.clearPending();
+        }
+        if (isRejoining) {
+            quorum.thenAccept(opened -> {
+                List<String> reports = RecoveryState.of(opened.image()).keysOfReports(nodeId);
+                if (!reports.isEmpty()) {
+                    // If this fails, the findings expire.
+                    opened.propose(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, Map.of(), reports));
+                }
+            });
         }
     }
 }

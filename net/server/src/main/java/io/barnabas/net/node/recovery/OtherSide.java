@@ -1,0 +1,55 @@
+package io.barnabas.net.node.recovery;
+
+import io.barnabas.metadata.NodePoll;
+import io.barnabas.net.config.Voter;
+import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.net.node.settings.RaftSettings;
+import io.barnabas.net.raft.RecoveryEpoch;
+import io.barnabas.net.raft.RecoveryGate;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.apache.ratis.conf.RaftProperties;
+
+/**
+ * A working quorum that a node may {@link Rejoin}.
+ *
+ * @param members the Raft addresses of its nodes, by node id
+ */
+record OtherSide(RecoveryEpoch epoch, Map<Integer, String> members) {
+
+    /** Asks one of its nodes. The caller's own epoch is never sent, since that could stop the node. */
+    static OtherSide ask(NodeConfig config, String clusterId, Voter node) throws IOException {
+        RaftProperties raft = RaftSettings.metadata(config.raft());
+        String address = node.address().toString();
+        AtomicReference<RecoveryEpoch> heard = new AtomicReference<>(RecoveryEpoch.NONE);
+        try {
+            // A recovered node refuses a blank one, and names its epoch.
+            NodePoll.ask(
+                    Map.of(node.nodeId(), address),
+                    raft,
+                    SurvivorSearch.transport(config, clusterId, new Gate(RecoveryEpoch.BLANK, heard::set)));
+            RecoveryEpoch epoch = Objects.requireNonNull(heard.get());
+            Gate gate = new Gate(epoch.isRecovered() ? epoch : RecoveryEpoch.BLANK, _ -> {});
+            Map<Integer, String> members = new TreeMap<>(
+                    NodePoll.members(node.nodeId(), address, raft, SurvivorSearch.transport(config, clusterId, gate)));
+            members.put(node.nodeId(), address);
+            return new OtherSide(epoch.isRecovered() ? epoch : RecoveryEpoch.NONE, members);
+        } catch (IOException e) {
+            throw new IOException(
+                    e.getMessage() + ". Nothing was changed. The side that continues must be running, and --to must"
+                            + " have the id and the Raft address of one of its nodes",
+                    e);
+        }
+    }
+
+    private record Gate(RecoveryEpoch own, Consumer<RecoveryEpoch> heard) implements RecoveryGate {
+        @Override
+        public void met(int node, RecoveryEpoch other) {
+            heard.accept(other);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.barnabas.net.node.recovery;
+
+import io.barnabas.net.health.rules.RecoveryFindings;
+import io.barnabas.net.node.data.DataDirectories;
+import io.barnabas.net.node.data.DurableFile;
+import io.barnabas.net.raft.RecoveryEpoch;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * The file with the history that a node leaves in a {@link Rejoin}. It is named {@code rejoin-unfinished} from the first change to
+ * the last, and {@code rejoined-from} afterwards.
+ */
+final class RejoinMark {
+
+    private final Path unfinished;
+    private final Path finished;
+
+    RejoinMark(DataDirectories directories) {
+        this.unfinished = directories.metadata().path().resolve("rejoin-unfinished");
+        this.finished = unfinished.resolveSibling("rejoined-from");
+    }
+
+    void begin(RecoveryEpoch left) throws IOException {
+        DurableFile.replace(unfinished, left.text() + "\n");
+    }
+
+    void finish() throws IOException {
+        Utils.atomicMoveWithFallback(unfinished, finished);
+    }
+
+    boolean isUnfinished() {
+        return !Files.notExists(unfinished);
+    }
+
+    void requireFinished() throws IOException {
+        if (isUnfinished()) {
+            throw new IOException("'barnabas quorum rejoin' was interrupted on this node; run it again. See "
+                    + RecoveryFindings.RIVALS_PAGE);
+        }
+    }
+
+    /** Returns the history that the node has left last; empty if there is none, or the file is damaged. */
+    Optional<RecoveryEpoch> left() throws IOException {
+        Path file = isUnfinished() ? unfinished : finished;
+        return Files.exists(file)
+                ? RecoveryEpoch.parse(
+                        Files.readString(file, StandardCharsets.ISO_8859_1).strip())
+                : Optional.empty();
+    }
+
+    /**
+     * Whether a node ignores the claim of another history, because it has left that history or its ancestor for an older one.
+     * Their plans still name the node.
+     */
+    static boolean voidsClaim(int node, RecoveryEpoch left, RecoveryEpoch own, RecoveryEpoch other) {
+        return left.number() > Math.max(own.number(), 0)
+                && (other.equals(left) || other.claimOn(node, left) != RecoveryEpoch.Claim.NONE);
+    }
+}
