@@ -60,9 +60,11 @@ public record StartableNodes(Path directory, List<LocalNode> nodes, List<String>
     }
 
     private static String shutOut(LocalNode node, RecoveryEpoch by) {
-        return "node " + node.id() + " was not started: it was excluded from its cluster by " + by + ". Delete "
-                + node.home() + ", or move it away if you need its records. Add a new node with '"
-                + Program.line("barnabas start --join HOST:PORT") + "'";
+        return "node " + node.id() + " was not started: it was excluded from its cluster by " + by
+                + ". It may hold records that the cluster lacks. To set them aside and use the node again, run '"
+                + Program.line(
+                        "barnabas quorum rejoin --config " + Program.quoted(node.settings()) + " --to ID@HOST:PORT")
+                + "' with the Raft address of a running node; see docs/operate/recover/rival-histories.md";
     }
 
     private static String erased(LocalNode node, String clusterId) {

@@ -198,7 +198,8 @@ final class QuorumRecoverCommand implements Runnable {
                 + " checked, each has a leader and can commit. Start node " + node.nodeId()
                 + " now, with its service manager or with this command:");
         out.println("  " + start);
-        out.println("Then add new or emptied nodes. The replication factor of each topic is restored"
+        out.println("Then add new nodes, or bring excluded ones back with '" + Program.line("barnabas quorum rejoin")
+                + "', which keeps their records. The replication factor of each topic is restored"
                 + " automatically. Until then, records are acknowledged by fewer replicas, regardless of"
                 + " min.insync.replicas.");
     }

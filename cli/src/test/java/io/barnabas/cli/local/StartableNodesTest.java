@@ -56,7 +56,7 @@ class StartableNodesTest {
 
         StartableNodes found = StartableNodes.of(cluster);
         assertThat(found.nodes()).containsExactly(cluster.node(2), cluster.node(3));
-        assertThat(found.warnings()).singleElement().asString().contains("node 1 ", "excluded from", "start --join");
+        assertThat(found.warnings()).singleElement().asString().contains("node 1 ", "excluded from", "quorum rejoin");
 
         FileTree.delete(data(1).resolve("partitions"));
         assertThat(StartableNodes.of(cluster).nodes()).as("a node without data").hasSize(3);

@@ -131,8 +131,9 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
         if (call != null && now - call.atNs() < CALL_COUNTS.toNanos()) {
             return Optional.of("This node does not create a new cluster, because node " + call.node() + " of cluster "
                     + call.clusterId()
-                    + " expects it at this address. If this node has lost its disk, empty its directories and"
-                    + " format them with 'barnabas quorum format --join'. To create a new cluster, stop the nodes"
+                    + " expects it at this address. If this node's disk is not mounted, mount it. If the disk is"
+                    + " lost, move the contents of the data directories elsewhere, and run"
+                    + " 'barnabas quorum format --join'. To create a new cluster, stop the nodes"
                     + " of the old cluster, or choose another Raft address");
         }
         if (listensSinceNs == null) {
@@ -159,9 +160,9 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
     @Override
     public void foundedTwice(String node) {
         inBackground(() -> stop.accept("this node has created a new cluster, but node " + node
-                + " expects it in an older cluster with the same id. If this node lost its disk, empty its"
-                + " data directories, format them again, and start it while the other nodes are running; this"
-                + " deletes everything that it has stored since. To keep the new cluster instead, stop the"
+                + " expects it in an older cluster with the same id. Its data directories hold the only copy of"
+                + " what clients have written since. To return to the old cluster, move their contents elsewhere;"
+                + " see docs/operate/recover/metadata-lost-on-a-node.md. To keep the new cluster instead, stop the"
                 + " nodes of the old cluster"));
     }
 
@@ -207,7 +208,8 @@ final class QuorumPeers implements KnownPeers, PeerDirectory.Events, AutoCloseab
 
     private String advice(String reason) {
         return reason + ". This node is a clone of another node, or its node.id is already in use. To replace the"
-                + " other process, stop it, and format empty directories here. To run a clone of the whole"
+                + " other process, stop it, keep its data, and format new directories here."
+                + " To run a clone of the whole"
                 + " cluster, list all its nodes with their new addresses in quorum.voters, and delete " + duplicateMark
                 + "; see docs/operate/recover/cloned-node.md";
     }

@@ -179,7 +179,8 @@ public final class DataDirectories implements AutoCloseable {
                     return offline(
                             usedBefore,
                             path,
-                            path + " is not formatted and not empty; empty it, or run" + " `barnabas quorum format`");
+                            path + " is not formatted and not empty; move its contents elsewhere, or run"
+                                    + " `barnabas quorum format`");
                 }
                 DataDirectory.format(path, metadata.identity());
                 LOG.info("formatted the new log directory {}", path);

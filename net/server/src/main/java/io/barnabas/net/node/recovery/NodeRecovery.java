@@ -97,10 +97,9 @@ public final class NodeRecovery implements RecoveryGate {
 
     static String shutOut(int nodeId, RecoveryEpoch by) {
         return "node " + nodeId + " was excluded from its cluster by " + by + ", in which nodes " + by.survivors()
-                + " continued without it. Its data predates the recovery and will not be served again; the"
-                + " files are unchanged, and 'barnabas log dump' can read them. To use this machine again,"
-                + " empty its data directories, and run 'barnabas quorum format --join'; see"
-                + " docs/operate/recover/majority-lost.md";
+                + " continued without it. Its files are unchanged, and may hold records that the cluster lacks."
+                + " To set them aside and use this node again, run 'barnabas quorum rejoin'; see "
+                + RecoveryFindings.RIVALS_PAGE;
     }
 
     @Override
