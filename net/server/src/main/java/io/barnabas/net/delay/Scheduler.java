@@ -233,9 +233,12 @@ final class Scheduler {
 
     private void takeOver(ScheduleLog log, Schedule schedule) throws IOException, InterruptedException {
         Takeover takeover = new Takeover(schedule, term.lineage());
-        OptionalLong fromMs = takeover.scanFromMs(nowMs());
-        for (int partition = 0; fromMs.isPresent() && partition < term.partitions(); partition++) {
-            target.scan(takeover, partition, fromMs.getAsLong());
+        for (int partition : takeover.search(target, nowMs())) {
+            LOG.warn(
+                    "{}: the search for delivered records in partition {} of the target topic stopped after 1 GiB;"
+                            + " earlier deliveries may be repeated, or stay missing if the topic has lost them",
+                    name,
+                    partition);
         }
         for (List<Note> notes; !(notes = takeover.nextBatch()).isEmpty(); ) {
             while (log.append(notes).join() instanceof AppendOutcome.Refused refused) {

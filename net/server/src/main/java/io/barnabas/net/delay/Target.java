@@ -9,7 +9,7 @@ import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.delay.rules.Delivery;
 import io.barnabas.net.delay.rules.Note;
 import io.barnabas.net.delay.rules.Origin;
-import io.barnabas.net.delay.rules.Takeover;
+import io.barnabas.net.delay.rules.TargetLogs;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.topic.PartitionReader;
 import io.barnabas.net.topic.RecordWriter;
@@ -33,15 +33,12 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The topic that a schedule delivers to, on whichever nodes its leaders are. All methods block, and are for any thread. */
-final class Target {
+final class Target implements TargetLogs {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Target.class);
     private static final int CHUNK_BYTES = 256 << 10;
-    private static final long MAX_TAKEOVER_BYTES = 1L << 30;
+
     private static final long MIN_PAUSE_MS = 10;
     private static final long MAX_PAUSE_MS = 500;
 
@@ -95,7 +92,8 @@ final class Target {
     }
 
     /** Returns a partition's high watermark, as soon as it has a leader. */
-    long endOffset(int partition) throws InterruptedException {
+    @Override
+    public long endOffset(int partition) throws InterruptedException {
         return repeat(partition, () -> reader(partition).end());
     }
 
@@ -169,53 +167,40 @@ final class Target {
     private void scan(Delivery delivery, long from) throws IOException {
         Note.Writer writer = delivery.writer();
         Set<Origin> found = new HashSet<>();
-        Scanned scanned = scan(
+        Chunk scanned = scan(
                 reader(writer.partition()),
                 from,
                 batch -> batch.producerId() == writer.producerId() && batch.producerEpoch() == writer.epoch(),
                 (origin, _) -> found.add(origin),
                 _ -> found.size() < delivery.missing());
-        delivery.scanned(found, scanned.to(), scanned.completeFrom() > from);
+        delivery.scanned(found, scanned.next(), scanned.completeFrom() > from);
     }
 
-    /** Shows a takeover the end of a partition's log. */
-    void scan(Takeover takeover, int partition, long fromMs) throws InterruptedException {
-        repeat(partition, () -> {
+    @Override
+    public long offsetAt(int partition, long timeMs) throws InterruptedException {
+        return repeat(partition, () -> reader(partition).offsetAt(timeMs));
+    }
+
+    @Override
+    public Chunk read(int partition, long from, ObjLongConsumer<Origin> found) throws InterruptedException {
+        return repeat(partition, () -> {
             PartitionReader reader = reader(partition);
-            long start = reader.bounds().start();
-            long from = Math.max(start, takeover.scanFromOffset(partition, reader.offsetAt(fromMs)));
-            Scanned scanned = scan(
-                    reader,
-                    from,
-                    _ -> true,
-                    (origin, offset) -> takeover.found(origin, partition, offset),
-                    bytes -> bytes < MAX_TAKEOVER_BYTES);
-            TopicInfo topic = topic();
-            if (scanned.isAtEnd()) {
-                // A copy also has gaps where the original has transaction markers.
-                boolean isCompacted = TopicConfigs.resolve(
-                                topic.configs(), broker.nodeSettings().inForce())
-                        .compaction()
-                        .enabled();
-                takeover.scanned(partition, isCompacted ? scanned.completeFrom() : from);
-            } else {
-                LOG.warn(
-                        "{}-{}: the search for delivered records stopped after 1 GiB, at offset {};"
-                                + " scheduled records that were delivered beyond that offset before the failover"
-                                + " or restore will be delivered again",
-                        topic.name(),
-                        partition,
-                        scanned.to());
+            long first = Math.max(from, reader.bounds().start());
+            Chunk chunk = scan(reader, first, _ -> true, found, bytes -> bytes == 0);
+            if (chunk.next() == from) {
+                throw new IllegalStateException("partition " + partition + " was truncated while it was searched");
             }
-            return scanned;
+            // A copy also has gaps where the original has transaction markers.
+            boolean isCompacted = TopicConfigs.resolve(
+                            topic().configs(), broker.nodeSettings().inForce())
+                    .compaction()
+                    .enabled();
+            return isCompacted ? chunk : new Chunk(chunk.next(), first, chunk.bytes());
         });
     }
 
-    /** @param completeFrom the offset behind the last record that was removed from the range, or its beginning */
-    private record Scanned(long to, long completeFrom, boolean isAtEnd) {}
-
     /** Reads up to the present high watermark, while {@code goesOn} accepts the number of bytes read. */
-    private Scanned scan(
+    private Chunk scan(
             PartitionReader reader,
             long from,
             Predicate<BatchHeader> wanted,
@@ -225,7 +210,8 @@ final class Target {
         long end = reader.end();
         long next = from;
         long completeFrom = from;
-        for (long bytes = 0; next < end && goesOn.test(bytes); ) {
+        long bytes = 0;
+        while (next < end && goesOn.test(bytes)) {
             PartitionReader.Batches read = reader.read(next, CHUNK_BYTES);
             long before = next;
             if (read.from() > next) {
@@ -255,6 +241,6 @@ final class Target {
                 throw new IOException("offset " + next + " cannot be read yet");
             }
         }
-        return new Scanned(next, completeFrom, next >= end);
+        return new Chunk(next, completeFrom, bytes);
     }
 }

@@ -109,22 +109,26 @@ public sealed interface Note {
         if (entry.headers().size() != 1 || !entry.headers().getFirst().key().equals(HEADER)) {
             return Optional.empty();
         }
-        String note = "the note at offset " + entry.offset();
-        ByteBuffer in = ByteBuffer.wrap(entry.value() == null ? new byte[0] : entry.value());
+        return Optional.of(
+                decode(entry.value() == null ? new byte[0] : entry.value(), "the note at offset " + entry.offset()));
+    }
+
+    /** @param note the name of the note in error messages */
+    static Note decode(byte[] value, String note) {
+        ByteBuffer in = ByteBuffer.wrap(value);
         try {
-            return Optional.of(
-                    switch (in.get()) {
-                        case 1 -> new Intent(Writer.read(in), in.getLong(), list(in, in::getLong));
-                        case 2 ->
-                            new Outcome(
-                                    Writer.read(in),
-                                    in.getLong(),
-                                    list(in, in::getLong),
-                                    list(in, () -> new Refusal(in.getLong(), in.getLong(), Fields.text(in))));
-                        case 3 -> new Carried(Scheduled.read(in));
-                        case 4 -> new Checkpoint(Fields.text(in));
-                        default -> throw new IllegalArgumentException(note + " was written by a later release");
-                    });
+            return switch (in.get()) {
+                case 1 -> new Intent(Writer.read(in), in.getLong(), list(in, in::getLong));
+                case 2 ->
+                    new Outcome(
+                            Writer.read(in),
+                            in.getLong(),
+                            list(in, in::getLong),
+                            list(in, () -> new Refusal(in.getLong(), in.getLong(), Fields.text(in))));
+                case 3 -> new Carried(Scheduled.read(in));
+                case 4 -> new Checkpoint(Fields.text(in));
+                default -> throw new IllegalArgumentException(note + " was written by a later release");
+            };
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException(note + " is incomplete", e);
         }

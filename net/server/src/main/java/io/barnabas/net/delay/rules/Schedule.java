@@ -74,7 +74,12 @@ public final class Schedule {
         }
         switch (note.get()) {
             case Note.Intent intent -> begin(intent);
-            case Note.Outcome outcome -> end(outcome);
+            case Note.Outcome outcome -> {
+                end(outcome);
+                if (keepsDelivered) {
+                    store.put(Table.OUTCOMES.key(Long.MAX_VALUE - 1 - entry.offset()), outcome.encode());
+                }
+            }
             case Note.Carried(Scheduled record) -> carry(entry.offset(), record);
             case Note.Checkpoint checkpoint -> {
                 lineage = checkpoint.lineage();
@@ -315,5 +320,6 @@ public final class Schedule {
         keepsDelivered = false;
         Table.DELIVERED.clear(store);
         Table.FOUND.clear(store);
+        Table.OUTCOMES.clear(store);
     }
 }

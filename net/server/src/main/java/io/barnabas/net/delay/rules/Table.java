@@ -16,7 +16,9 @@ enum Table {
     /** For a {@link Takeover}: id to the target partition and offset of a delivered record, and the record. */
     DELIVERED,
     /** For a {@link Takeover}: id to the partition and offset at which a waiting record is in the topic already. */
-    FOUND;
+    FOUND,
+    /** For a {@link Takeover}: the outcomes, newest first. */
+    OUTCOMES;
 
     static final byte[] NO_VALUE = {};
 

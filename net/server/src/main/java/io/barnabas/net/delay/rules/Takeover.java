@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -25,11 +26,13 @@ public final class Takeover {
     private static final long MARGIN_MS = 60_000;
 
     private static final int MAX_BATCH_BYTES = 256 << 10;
+    private static final long MAX_SEARCH_BYTES = 1L << 30;
+    private static final long FIRST_WINDOW = 1_000;
 
     private final Schedule schedule;
     private final SortedStore store;
     private final String lineage;
-    private final Map<Integer, Long> completeFrom = new HashMap<>();
+    private final Map<Integer, Search> searches = new TreeMap<>();
     private long nextFoundId;
     private long nextDeliveredId;
     private boolean isFinished;
@@ -41,11 +44,110 @@ public final class Takeover {
         this.lineage = lineage;
     }
 
+    /** Searches the topic, and returns the partitions in which the search stopped at its limit of 1 GiB. */
+    public List<Integer> search(TargetLogs logs, long nowMs) throws InterruptedException {
+        OptionalLong fromMs = scanFromMs(nowMs);
+        for (int partition = 0;
+                fromMs.isPresent() && partition < schedule.waiting().partitions();
+                partition++) {
+            Search search = new Search(logs, partition);
+            searches.put(partition, search);
+            search.findUnknownDeliveries(fromMs.getAsLong());
+        }
+        List<Long> keys;
+        for (long next = 0;
+                !(keys = Table.OUTCOMES.ids(store, next, Long.MAX_VALUE, WaitingRecords.PAGE)).isEmpty();
+                next = keys.getLast() + 1) {
+            for (long key : keys) {
+                Note.Outcome outcome =
+                        (Note.Outcome) Note.decode(requireNonNull(store.get(Table.OUTCOMES.key(key))), "an outcome");
+                Search search = searches.get(outcome.writer().partition());
+                if (search != null) {
+                    search.verify(outcome);
+                }
+            }
+        }
+        return searches.values().stream()
+                .filter(Search::isExhausted)
+                .map(search -> search.partition)
+                .toList();
+    }
+
+    /** The search of one partition, from its end backwards. */
+    private final class Search {
+        private final TargetLogs logs;
+        private final int partition;
+
+        /** The log has been read from this offset to its end. */
+        private long readFrom;
+
+        /** Below this offset, retention or compaction may explain a missing record. */
+        private long removedBelow;
+
+        private long bytes;
+        private boolean isRestPresent;
+
+        Search(TargetLogs logs, int partition) throws InterruptedException {
+            this.logs = logs;
+            this.partition = partition;
+            this.readFrom = logs.endOffset(partition);
+        }
+
+        /** Deliveries have the cluster's timestamps, so those of producers can lengthen this range, but hide no delivery. */
+        void findUnknownDeliveries(long fromMs) throws InterruptedException {
+            long first = schedule.openIntents().of(partition).stream()
+                    .mapToLong(Note.Intent::fromOffset)
+                    .reduce(logs.offsetAt(partition, fromMs), Math::min);
+            for (long window = FIRST_WINDOW; readFrom > first && !isExhausted(); window *= 2) {
+                extendTo(Math.max(first, readFrom - window), () -> true);
+            }
+        }
+
+        /** Looks for records at the offset of their outcome. A log loses only its end, so the newest that is present suffices. */
+        void verify(Note.Outcome outcome) throws InterruptedException {
+            BooleanSupplier isOpen = () -> outcome.fromOffset() >= removedBelow && lacksRecordsOf(outcome);
+            if (!isRestPresent && isOpen.getAsBoolean()) {
+                extendTo(outcome.fromOffset(), isOpen);
+                // The outcomes of an earlier takeover are not in the order of the topic.
+                isRestPresent = !lacksRecordsOf(outcome) && !outcome.writer().equals(Note.Writer.none(partition));
+            }
+        }
+
+        private void extendTo(long from, BooleanSupplier goesOn) throws InterruptedException {
+            for (long next = from; next < readFrom; ) {
+                if (isExhausted() || !goesOn.getAsBoolean()) {
+                    return;
+                }
+                TargetLogs.Chunk chunk =
+                        logs.read(partition, next, (origin, offset) -> found(origin, partition, offset));
+                if (chunk.completeFrom() > next) {
+                    removedBelow = Math.max(removedBelow, chunk.completeFrom());
+                }
+                bytes += chunk.bytes();
+                next = chunk.next();
+            }
+            readFrom = Math.min(readFrom, from);
+        }
+
+        boolean isExhausted() {
+            return bytes >= MAX_SEARCH_BYTES;
+        }
+
+        /** Whether the search has seen every record that this log has stored from an offset on. */
+        boolean covers(long offset) {
+            return offset >= Math.max(readFrom, removedBelow);
+        }
+    }
+
+    private boolean lacksRecordsOf(Note.Outcome outcome) {
+        return outcome.delivered().stream().anyMatch(id -> store.get(Table.DELIVERED.key(id)) != null);
+    }
+
     /**
-     * Returns the timestamp from which each partition has to be scanned; empty when no record can have been delivered. A delivery
-     * that the schedule does not know came after its last note, and after the record was due.
+     * Returns the earliest timestamp of a delivery that the schedule does not know; empty when no record can have been
+     * delivered. Such a delivery came after the last note, and after the record was due.
      */
-    public OptionalLong scanFromMs(long nowMs) {
+    private OptionalLong scanFromMs(long nowMs) {
         long firstDueMs = IntStream.range(0, schedule.waiting().partitions())
                 .boxed()
                 .flatMap(partition -> schedule.waiting().queue(partition, Place.FIRST, 1).stream())
@@ -54,22 +156,15 @@ public final class Takeover {
                 .orElse(Long.MAX_VALUE);
         boolean hasDelivered = !schedule.openIntents().all().isEmpty()
                 || !Table.DELIVERED.ids(store, 0, Long.MAX_VALUE, 1).isEmpty();
-        // The scan for missing records must begin before those that clients have written since the failover.
+        // A takeover whose notes were lost may have delivered records again.
         long fromMs = hasDelivered ? Math.min(firstDueMs, nowMs) : firstDueMs;
         return fromMs == Long.MAX_VALUE
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.max(0, Math.max(schedule.lastNoteMs(), fromMs) - MARGIN_MS));
     }
 
-    /** Returns the offset from which a partition has to be scanned, given the first offset of {@link #scanFromMs}. */
-    public long scanFromOffset(int partition, long offsetOfTime) {
-        return schedule.openIntents().of(partition).stream()
-                .mapToLong(Note.Intent::fromOffset)
-                .reduce(offsetOfTime, Math::min);
-    }
-
     /** Takes a delivered record that the scan has found. */
-    public void found(Origin origin, int partition, long offset) {
+    private void found(Origin origin, int partition, long offset) {
         if (schedule.waiting()
                 .find(origin.id())
                 .filter(stored -> stored.record().origin().equals(origin))
@@ -88,12 +183,7 @@ public final class Takeover {
         }
     }
 
-    /** Notes that the scan has seen every record that was ever stored in a partition from an offset on. */
-    public void scanned(int partition, long fromOffset) {
-        completeFrom.put(partition, fromOffset);
-    }
-
-    /** Returns the next batch of notes, after all scans; none at the end. The schedule must not apply them before then. */
+    /** Returns the next batch of notes, after the search; none at the end. The schedule must not apply them before then. */
     public List<Note> nextBatch() {
         List<Long> found = Table.FOUND.ids(store, nextFoundId, Long.MAX_VALUE, WaitingRecords.PAGE);
         if (!found.isEmpty()) {
@@ -136,7 +226,8 @@ public final class Takeover {
             ids = Table.DELIVERED.ids(store, nextDeliveredId, Long.MAX_VALUE, WaitingRecords.PAGE);
             for (long id : ids) {
                 Delivered known = delivered(id).orElseThrow();
-                if (known.fromOffset() >= completeFrom.getOrDefault(known.partition(), Long.MAX_VALUE)) {
+                Search search = searches.get(known.partition());
+                if (search != null && search.covers(known.fromOffset())) {
                     bytes += known.record().size();
                     if (bytes > MAX_BATCH_BYTES && !notes.isEmpty()) {
                         return notes;

@@ -1,5 +1,7 @@
 package io.barnabas.net.delay.rules;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.rules.SequenceCheck;
@@ -15,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
@@ -215,6 +218,34 @@ final class SimulatedCluster {
         }
     }
 
+    /** The topic, in which a search by time finds only what the schedule cannot know. */
+    private final class Logs implements TargetLogs {
+        private final Schedule schedule;
+
+        Logs(Schedule schedule) {
+            this.schedule = schedule;
+        }
+
+        @Override
+        public long endOffset(int partition) {
+            return partitions.get(partition).log.size();
+        }
+
+        @Override
+        public long offsetAt(int partition, long timeMs) {
+            return partitions.get(partition).log.stream()
+                    .takeWhile(stored -> stored.timeMs() < schedule.lastNoteMs()
+                            && schedule.waiting().find(stored.record().id()).isEmpty())
+                    .count();
+        }
+
+        @Override
+        public Chunk read(int partition, long from, ObjLongConsumer<Origin> found) {
+            found.accept(partitions.get(partition).log.get((int) from).record().origin(), from);
+            return new Chunk(from + 1, from, 1);
+        }
+    }
+
     private final class Leader {
         private final Node node = nodes.get(random.nextInt(nodes.size()));
         private final Schedule schedule = new Schedule(new MemoryStore(), PARTITIONS, true);
@@ -260,7 +291,7 @@ final class SimulatedCluster {
                     schedule.forgetDelivered();
                 } else {
                     takeover = new Takeover(schedule, lineage);
-                    takeover.scanFromMs(node.nowMs()).ifPresent(_ -> scanAll());
+                    assertDoesNotThrow(() -> takeover.search(new Logs(schedule), node.nowMs()));
                 }
                 return;
             }
@@ -269,16 +300,6 @@ final class SimulatedCluster {
             if (notes.isEmpty()) {
                 read(Integer.MAX_VALUE);
                 serves = true;
-            }
-        }
-
-        private void scanAll() {
-            for (int partition = 0; partition < PARTITIONS; partition++) {
-                List<Stored> stored = partitions.get(partition).log;
-                for (int offset = 0; offset < stored.size(); offset++) {
-                    takeover.found(stored.get(offset).record().origin(), partition, offset);
-                }
-                takeover.scanned(partition, 0);
             }
         }
 
