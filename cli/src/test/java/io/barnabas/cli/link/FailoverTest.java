@@ -108,6 +108,11 @@ class FailoverTest {
                     .contains("--timeout expired");
             assertThat(follows("drained")).isEmpty();
 
+            // The transaction also holds back records that may be the output of this group.
+            SynchronizationSteps.commit(SOURCE, "held", Map.of(partition, 5L));
+            until(() -> !SynchronizationSteps.offsets(STANDBY, "held").isEmpty());
+            assertThat(SynchronizationSteps.offsets(STANDBY, "held")).containsEntry(partition, 0L);
+
             checkThatADrainWaitsForMembers(partition);
 
             // This one outlasts a change of the selection, and the node that has begun it.
@@ -139,6 +144,7 @@ class FailoverTest {
                         .partitionsToOffsetAndMetadata()
                         .get())
                 .containsEntry(partition, new OffsetAndMetadata(7));
+        assertThat(SynchronizationSteps.offsets(STANDBY, "held")).containsEntry(partition, 5L);
         STANDBY.write(partition, 11, 12);
         assertThatThrownBy(() -> SOURCE.write(partition, 11, 12)).hasMessageContaining("move it to cluster");
         assertThat(STANDBY.succeed("link failover drained --drain")).contains("Nothing is lost", "already failed over");

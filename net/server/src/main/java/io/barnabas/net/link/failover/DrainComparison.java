@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -66,7 +67,8 @@ record DrainComparison(SourceTopics source, ComparedStandby copy, DrainSession s
                     + Words.some(records.sampled()) + ".");
         }
         comparison.addGroups(copyGroups(ends, notes));
-        if (!heldGroups(ends).isEmpty()) {
+        // A late record holds back the offsets of all groups.
+        if (!heldGroups(ends).isEmpty() || !source.ends(ends.keySet(), Set.of()).equals(ends)) {
             return Optional.empty();
         }
         comparison.addTopics(topics(link, mirrors), Map.of());

@@ -85,4 +85,8 @@ final class LinkSelection {
     boolean isListed(String topic) {
         return listed.contains(topic);
     }
+
+    Set<String> listedExcept(Set<String> topics) {
+        return listed.stream().filter(name -> !topics.contains(name)).collect(Collectors.toSet());
+    }
 }

@@ -69,7 +69,7 @@ final class LinkSync {
     /**
      * The state of a task after its last round.
      *
-     * @param succeededNs the start of the last round that succeeded
+     * @param succeededNs the start of the last round whose data has been mirrored
      */
     private record State(Optional<Long> succeededNs, boolean isDelayed, List<LinkProblem> problems) {
         static final State NEW = new State(Optional.empty(), false, List.of());
@@ -89,6 +89,7 @@ final class LinkSync {
     private final Link link;
     private final Standby standby;
     private final TopicTask topicTask;
+    private final OffsetGate gate;
     private final SourceUsers users = new SourceUsers();
     private final Repeater topics;
     private final Repeater offsets;
@@ -102,13 +103,14 @@ final class LinkSync {
         this.link = link;
         this.standby = new Standby(broker, link.ref());
         this.topicTask = new TopicTask(standby, link);
+        this.gate = new OffsetGate(topicTask);
         String name = "link-" + link.name();
         this.topics =
                 new Repeater(name + "-topics", OFTEN, isRequested -> run(Task.TOPICS, isRequested, topicTask::run));
         this.offsets = new Repeater(
                 name + "-offsets",
                 OFTEN,
-                isRequested -> run(Task.OFFSETS, isRequested, round -> new OffsetTask(standby, round).run()));
+                isRequested -> run(Task.OFFSETS, isRequested, round -> new OffsetTask(standby, round).run(gate)));
         this.access = new Repeater(name + "-access", SELDOM, this::runAccess);
     }
 
@@ -218,7 +220,8 @@ final class LinkSync {
         if (before.isDelayed() || round.isRequested()) {
             problems.addAll(round.delays().list());
         }
-        update(task, new State(isDelayed ? before.succeededNs() : Optional.of(begunNs), isDelayed, problems));
+        Optional<Long> asOfNs = task == Task.OFFSETS ? gate.passedNs() : Optional.of(begunNs);
+        update(task, new State(isDelayed ? before.succeededNs() : asOfNs, isDelayed, problems));
     }
 
     private void fail(Task task, RuntimeException failure) {

@@ -60,7 +60,8 @@ final class OffsetTask {
         owning.addAll(owned);
     }
 
-    void run() {
+    void run(OffsetGate gate) {
+        long readNs = System.nanoTime();
         long expiringBeforeMs = System.currentTimeMillis()
                 - TimeUnit.MINUTES.toMillis(GroupConfigs.OFFSETS_RETENTION_MINUTES.in(
                                 standby.broker().nodeSettings().inForce()))
@@ -75,6 +76,7 @@ final class OffsetTask {
         leaveOutOtherTopics(groups);
         MirrorEnds ends = ends(groups.values());
         leaveOut(groups.values(), ends.diverged()::contains);
+        gate.holdBack(round, readNs, groups, ends);
         OffsetRequests requests = new OffsetRequests(standby, mirrors);
         for (List<Item> batch : Standby.batches(groups.keySet())) {
             Map<Item, CompletableFuture<Errors>> writes = new HashMap<>();

@@ -36,6 +36,7 @@ final class TopicTask {
     private final MirrorTopics here;
     private @Nullable CopiedTopics topics;
     private long rounds;
+    private volatile Set<String> leftOut = Set.of();
 
     TopicTask(Standby standby, Link link) {
         this.standby = standby;
@@ -44,12 +45,18 @@ final class TopicTask {
         this.here = new MirrorTopics(standby, selection);
     }
 
+    /** Returns the source's topics that the last round did not select, or could not mirror. For any thread. */
+    Set<String> leftOut() {
+        return leftOut;
+    }
+
     void run(Round round) {
         releaseUnselected();
         if (topics == null) {
             topics = new CopiedTopics(round.source(), link.source().clusterId(), here);
         }
         Map<String, CopiedTopics.Copy> copies = topics.follow(rounds++ % SETTINGS_ROUNDS == 0 || round.isRequested());
+        leftOut = selection.listedExcept(copies.keySet());
         Problems problems = round.problems();
         here.refusals().forEach((name, refusal) -> report(name, refusal, problems));
         here.findings().forEach(finding -> report(finding, problems));

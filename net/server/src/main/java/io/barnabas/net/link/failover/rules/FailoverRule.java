@@ -6,6 +6,7 @@ import io.barnabas.net.link.failover.rules.FailoverReport.Partition;
 import io.barnabas.net.link.report.LinkProblem;
 import io.barnabas.net.link.status.rules.LinkStatus;
 import io.barnabas.net.link.status.rules.LinkWords;
+import io.barnabas.net.text.SkippedInput;
 import io.barnabas.net.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,6 +41,15 @@ public record FailoverRule(
     /** Problems that the figures of the report already show. */
     private static final Set<LinkProblem.Kind> IN_FIGURES =
             Set.of(LinkProblem.Kind.SOURCE_UNREACHABLE, LinkProblem.Kind.NO_LEADER);
+
+    /** Problems with records that group offsets do not wait for. */
+    private static final Set<LinkProblem.Kind> NOT_AWAITED = Set.of(
+            LinkProblem.Kind.AUTHORIZATION,
+            LinkProblem.Kind.DIVERGED,
+            LinkProblem.Kind.GAP,
+            LinkProblem.Kind.TOPIC_CONFLICT,
+            LinkProblem.Kind.TOPIC_RECREATED,
+            LinkProblem.Kind.WRITE_FAILED);
 
     /** Returns the report of a failover without a drain, of its rehearsal, or of its repetition. */
     public FailoverReport report(Outcome outcome, @Nullable Boolean sourceAnswers, List<String> notes) {
@@ -218,6 +228,11 @@ public record FailoverRule(
                 age("topics", "Topics, partitions and settings") + "; any that were added since then are missing.");
         sentences.add(age("groups", "Group offsets")
                 + "; consumers will reprocess the records that they have consumed since then.");
+        // The lag is unknown while a topic is copied again, and offsets from before that may remain.
+        if (before.lagMs() == null || before.problems().stream().anyMatch(one -> NOT_AWAITED.contains(one.kind()))) {
+            sentences.add(SkippedInput.warning("a topic that has a problem or has never caught up")
+                    + " This can affect any group in 'barnabas group list'.");
+        }
         sentences.add(age("users", "Users") + "; " + age("acls", "ACLs") + "; " + age("quotas", "quotas") + ".");
         if (before.ageMs().containsKey("schemas")) {
             sentences.add(age("schemas", "Schemas")

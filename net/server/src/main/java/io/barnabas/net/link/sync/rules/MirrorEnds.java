@@ -15,21 +15,26 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param verified the committed ends of the partitions that are empty, or that their leader has compared with the source
  * @param unverified the partitions that their leader has yet to compare
+ * @param forbidden the partitions that the link's user may not read; they are in one of the other components too
  */
 public record MirrorEnds(
-        Map<TopicPartition, Long> verified, Set<TopicPartition> unverified, Set<TopicPartition> diverged) {
+        Map<TopicPartition, Long> verified,
+        Set<TopicPartition> unverified,
+        Set<TopicPartition> diverged,
+        Set<TopicPartition> forbidden) {
 
-    public static final MirrorEnds NONE = new MirrorEnds(Map.of(), Set.of(), Set.of());
+    public static final MirrorEnds NONE = new MirrorEnds(Map.of(), Set.of(), Set.of(), Set.of());
 
     public static MirrorEnds of(LinkStatus link) {
-        Set<String> diverged = link.problems().stream()
-                .filter(problem -> problem.kind() == LinkProblem.Kind.DIVERGED)
-                .flatMap(problem -> problem.partitions().stream())
-                .collect(Collectors.toSet());
-        MirrorEnds ends = new MirrorEnds(new HashMap<>(), new HashSet<>(), new HashSet<>());
+        Set<String> diverged = partitions(link, LinkProblem.Kind.DIVERGED);
+        Set<String> forbidden = partitions(link, LinkProblem.Kind.AUTHORIZATION);
+        MirrorEnds ends = new MirrorEnds(new HashMap<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
         for (LinkStatus.Topic topic : link.topics()) {
             for (LinkStatus.Partition partition : topic.partitions()) {
                 TopicPartition id = new TopicPartition(topic.name(), partition.partition());
+                if (forbidden.contains(id.topic() + ":" + id.partition())) {
+                    ends.forbidden.add(id);
+                }
                 Long end = partition.end();
                 if (diverged.contains(id.topic() + ":" + id.partition())) {
                     ends.diverged.add(id);
@@ -42,5 +47,12 @@ public record MirrorEnds(
             }
         }
         return ends;
+    }
+
+    private static Set<String> partitions(LinkStatus link, LinkProblem.Kind kind) {
+        return link.problems().stream()
+                .filter(problem -> problem.kind() == kind)
+                .flatMap(problem -> problem.partitions().stream())
+                .collect(Collectors.toSet());
     }
 }

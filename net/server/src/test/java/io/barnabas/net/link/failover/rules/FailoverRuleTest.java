@@ -32,7 +32,8 @@ class FailoverRuleTest {
                 .containsExactly(95L, 60L);
         assertThat(String.join("\n", report.losses()))
                 .contains("Up to 5 records", "in orders:0.", "the last 14 s", "Transactions that span partitions")
-                .contains("Group offsets are 2.0 s old", "Users are of unknown age", "schemas that have not arrived");
+                .contains("Group offsets are 2.0 s old", "Users are of unknown age", "schemas that have not arrived")
+                .doesNotContain("reset-offsets");
     }
 
     @Test
@@ -46,7 +47,7 @@ class FailoverRuleTest {
         assertThat(report.lagMs()).isNull();
         assertThat(report.partitions().getLast().end()).isNull();
         assertThat(String.join("\n", report.losses()))
-                .contains("unknown for orders:0, orders:1", "records of any age")
+                .contains("unknown for orders:0, orders:1", "records of any age", "reset-offsets GROUP")
                 .doesNotContain("All records");
     }
 

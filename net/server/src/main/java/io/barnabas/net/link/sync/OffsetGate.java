@@ -1,0 +1,114 @@
+package io.barnabas.net.link.sync;
+
+import io.barnabas.net.compare.ClusterException;
+import io.barnabas.net.compare.rules.Item;
+import io.barnabas.net.link.report.LinkProblem;
+import io.barnabas.net.link.sync.rules.MirrorEnds;
+import io.barnabas.net.link.sync.rules.OffsetPlan.Position;
+import io.barnabas.net.link.sync.rules.OffsetPlan.Sides;
+import io.barnabas.net.link.sync.rules.OffsetSnapshots;
+import io.barnabas.net.link.sync.rules.OffsetSnapshots.Snapshot;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+
+/** Holds group offsets back until the records that were written before them are mirrored. For the thread of the offsets. */
+final class OffsetGate {
+    /** A partition without a leader at the source must not stop the round. */
+    private static final int TIMEOUT_MS = 5_000;
+
+    private final OffsetSnapshots snapshots = new OffsetSnapshots();
+    private final TopicTask topics;
+    private Optional<Long> passedNs = Optional.empty();
+
+    OffsetGate(TopicTask topics) {
+        this.topics = topics;
+    }
+
+    /** The time at which the source had the offsets that have last passed. */
+    Optional<Long> passedNs() {
+        return passedNs;
+    }
+
+    /** Lowers the source's side of the groups, whose reading began at {@code readNs}, to the offsets that are safe. */
+    void holdBack(Round round, long readNs, Map<Item, Sides> groups, MirrorEnds here) {
+        Map<Item, Map<TopicPartition, Position>> positions = new HashMap<>();
+        groups.forEach((group, sides) -> positions.put(group, Map.copyOf(sides.source())));
+        Snapshot now =
+                new Snapshot(readNs, positions, ahead(groups, Map.of()).isEmpty() ? Map.of() : sourceEnds(round, here));
+        Optional<Snapshot> passed = snapshots.next(now, here.verified());
+        passedNs = passed.map(Snapshot::atNs).or(this::passedNs);
+
+        Map<Item, Map<TopicPartition, Position>> safe =
+                passed.map(Snapshot::groups).orElse(Map.of());
+        Map<TopicPartition, Long> starts = list(round, ahead(groups, safe), OffsetSpec.earliest(), 0);
+        groups.forEach((group, sides) -> OffsetSnapshots.holdBack(sides, safe.getOrDefault(group, Map.of()), starts));
+
+        // A drain waits for missing records by itself, but has to repeat a round that could not compare the ends.
+        for (TopicPartition id : now.behind(here.verified())) {
+            if (round.isRequested()
+                    && (!here.verified().containsKey(id)
+                            || now.ends().getOrDefault(id, 0L) == OffsetSnapshots.UNKNOWN_END)) {
+                round.delays()
+                        .add(
+                                LinkProblem.Kind.NO_LEADER,
+                                "Group offsets wait for these partitions, whose end is unknown in one of the clusters",
+                                id.topic() + ":" + id.partition(),
+                                "Check their leaders.");
+            }
+        }
+    }
+
+    private static Set<TopicPartition> ahead(Map<Item, Sides> groups, Map<Item, Map<TopicPartition, Position>> safe) {
+        Set<TopicPartition> ahead = new HashSet<>();
+        groups.forEach(
+                (group, sides) -> ahead.addAll(OffsetSnapshots.ahead(sides, safe.getOrDefault(group, Map.of()))));
+        return ahead;
+    }
+
+    /** Includes the topics and partitions that are too new to have a mirror. */
+    private Map<TopicPartition, Long> sourceEnds(Round round, MirrorEnds here) {
+        Admin admin = round.source().admin();
+        Set<String> names = new HashSet<>(round.get(
+                admin.listTopics(new ListTopicsOptions().listInternal(true)).names()));
+        names.removeAll(topics.leftOut());
+        Set<TopicPartition> partitions = new HashSet<>();
+        round.get(admin.describeTopics(names).allTopicNames())
+                .forEach((name, topic) ->
+                        topic.partitions().forEach(one -> partitions.add(new TopicPartition(name, one.partition()))));
+        partitions.removeAll(here.diverged());
+        partitions.removeAll(here.forbidden());
+        return list(round, partitions, OffsetSpec.latest(), OffsetSnapshots.UNKNOWN_END);
+    }
+
+    private static Map<TopicPartition, Long> list(
+            Round round, Set<TopicPartition> partitions, OffsetSpec spec, long unknown) {
+        ListOffsetsResult answers = round.source()
+                .admin()
+                .listOffsets(
+                        partitions.stream().collect(Collectors.toMap(id -> id, _ -> spec)),
+                        new ListOffsetsOptions().timeoutMs(TIMEOUT_MS));
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (TopicPartition id : partitions) {
+            try {
+                long offset = round.get(answers.partitionResult(id)).offset();
+                offsets.put(id, offset < 0 ? unknown : offset);
+            } catch (ClusterException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                offsets.put(id, unknown);
+            }
+        }
+        return offsets;
+    }
+}

@@ -1,0 +1,77 @@
+package io.barnabas.net.link.sync.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.net.compare.rules.Item;
+import io.barnabas.net.link.sync.rules.OffsetPlan.Position;
+import io.barnabas.net.link.sync.rules.OffsetPlan.Sides;
+import io.barnabas.net.link.sync.rules.OffsetSnapshots.Snapshot;
+import io.barnabas.seeds.Seeds;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+/** An application writes one invoice for each order, and then commits. */
+class OffsetSnapshotsTest {
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final TopicPartition INVOICES = new TopicPartition("invoices", 0);
+    private static final Item GROUP = Item.group("billing", false);
+
+    private OffsetSnapshots snapshots = new OffsetSnapshots();
+    private Map<TopicPartition, Position> here = Map.of();
+    private long start;
+
+    @Test
+    void anOffsetNeverPassesTheMirroredOutputAndEndsExact() {
+        SplittableRandom random = new SplittableRandom(Seeds.draw());
+        long written = 0;
+        long committed = 0;
+        long mirrored = 0;
+        long offset = 0;
+        for (int step = 0; step < 2_000; step++) {
+            written += random.nextInt(10);
+            committed = random.nextLong(committed, written + 1);
+            mirrored = random.nextBoolean() ? mirrored : random.nextLong(mirrored, written + 1);
+            snapshots = random.nextInt(20) == 0 ? new OffsetSnapshots() : snapshots;
+            long next = round(committed, random.nextInt(10) == 0 ? OffsetSnapshots.UNKNOWN_END : written, mirrored);
+            assertThat(next).isBetween(offset, mirrored);
+            offset = next;
+        }
+        assertThat(round(committed, written, written)).isEqualTo(committed);
+    }
+
+    @Test
+    void offsetsAdvanceAlthoughTheMirrorNeverCatchesUp() {
+        assertThat(round(4, OffsetSnapshots.UNKNOWN_END, 0)).isZero();
+        for (long end = 5; end < 100; end++) {
+            assertThat(round(end, end, end - 5)).isBetween(end - 10, end - 5);
+        }
+    }
+
+    @Test
+    void aHeldOffsetStaysInTheLogAndFollowsARewind() {
+        start = 7;
+        assertThat(round(50, 50, 0)).isEqualTo(7);
+        start = 9;
+        assertThat(round(60, 60, 0)).isEqualTo(9);
+        assertThat(round(70, 70, 50)).isEqualTo(50);
+        assertThat(round(20, 80, 50)).isEqualTo(20);
+        assertThat(round(20, 80, 70)).isEqualTo(20);
+    }
+
+    private long round(long committed, long sourceEnd, long mirrored) {
+        Map<TopicPartition, Position> source = Map.of(ORDERS, new Position(committed, ""));
+        Snapshot now = new Snapshot(0, Map.of(GROUP, source), Map.of(ORDERS, committed, INVOICES, sourceEnd));
+        Map<TopicPartition, Position> safe = snapshots
+                .next(now, Map.of(ORDERS, committed, INVOICES, mirrored))
+                .map(passed -> passed.groups().get(GROUP))
+                .orElse(Map.of());
+        Sides sides = new Sides(new HashMap<>(source), here, Set.of(), true);
+        OffsetSnapshots.holdBack(sides, safe, Map.of(ORDERS, start));
+        here = sides.source();
+        return here.get(ORDERS).offset();
+    }
+}
