@@ -96,7 +96,8 @@ class QuorumRecoveryTest {
                 .contains("not in the plan: damaged:0 continues with the replica on node 2")
                 .containsOnlyOnce("not in the plan")
                 .contains("its unreadable records are lost", "late:0 on node 2 is not in the metadata")
-                .contains("group readers had read wide:0 up to offset 1000");
+                .contains("group readers had read wide:0 up to offset 1000")
+                .contains("reset-offsets GROUP --to-earliest", "These groups may be affected: readers");
         assertThat(operator.refused(RECOVER).text()).contains("needs no recovery");
         operator.followStart(steps.step("On node1, start the node"), 1);
 

@@ -1,9 +1,17 @@
 package io.barnabas.net.node.recovery;
 
+import io.barnabas.metadata.GroupRecords;
+import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.node.recovery.rules.Loss;
+import io.barnabas.net.text.SkippedInput;
+import io.barnabas.net.text.Words;
 import io.barnabas.net.topic.OffsetLimits;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -22,6 +30,29 @@ record GroupRewind(Broker broker) {
     List<String> limitToLogs(Map<TopicPartition, Long> ends) throws InterruptedException, ExecutionException {
         return new OffsetLimits(broker.quorum())
                 .lowerTo(ends).stream().map(GroupRewind::sentence).toList();
+    }
+
+    /**
+     * Names the groups whose offsets may be newer than their output. The metadata has neither a group's earlier offsets nor the
+     * topics that its application writes to, so only the operator can rewind them.
+     *
+     * @param areComplete whether there are no other losses; those that an earlier start of the node found are not known
+     */
+    Optional<String> warning(List<Loss> losses, boolean areComplete) {
+        GroupRecords store = broker.quorum().groupRecords();
+        Set<String> groups = new TreeSet<>();
+        for (int shard = 0; shard < GroupShards.COUNT; shard++) {
+            store.groupsWithPositions(shard).forEach(groups::add);
+        }
+        if (groups.isEmpty() || (losses.isEmpty() && areComplete)) {
+            return Optional.empty();
+        }
+        String output = areComplete
+                ? Words.some(losses.stream().map(Loss::partition).distinct().toList())
+                : "a partition that lost its majority";
+        // Clients choose the names of groups, and this text goes to terminals and logs.
+        return Optional.of(SkippedInput.warning(output) + " These groups may be affected: "
+                + String.join(", ", groups).replaceAll("\\p{Cc}", "?"));
     }
 
     private static String sentence(OffsetLimits.Lowered change) {
