@@ -128,6 +128,12 @@ groups:
         annotations:
           summary: A node came back with data from before a recovery of the metadata quorum
           description: "The node was rejected, but it may have served clients as a second cluster. 'barnabas status' shows which node it is."
+      - alert: SettingsAreUnconfirmed
+        expr: sum(barnabas_health_findings{kind="settings_unconfirmed"}) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: Retention and compaction are suspended after a recovery, so disk usage grows
+          description: "Check the settings, then run 'barnabas quorum confirm-settings'. See docs/operate/recover/majority-lost.md."
       - alert: SinglePointOfFailure
         expr: sum by (kind) (barnabas_health_findings{kind=~"few_voters|internal_topic_unreplicated|recovered_unreplicated"}) > 0
         for: 1h

@@ -210,6 +210,36 @@ class TieredLossTest {
     }
 
     @Test
+    void aHoldKeepsRecordsAndObjectsButAllowsATrim() throws Exception {
+        LogConfig deleting = CONFIG.with(new LogConfig.Retention(true, 1, 0))
+                .with(new LogConfig.Compaction(true, 0, 0, Long.MAX_VALUE, 0));
+        try (TieredPartition partition = new TieredPartition(directory, 1, deleting.holdingDeletions(true))) {
+            for (int i = 0; i < 30; i++) {
+                partition.send(Batches.keyed("key", "x".repeat(100)));
+            }
+            partition.awaitIntactBucket();
+            RemoteSegment first = partition.manifest().live().getFirst();
+            partition.leader().trimTo(first.toOffset()).join();
+
+            // Without the hold, two sweeps delete an object.
+            long listings = partition.store.count("list");
+            int written = 30;
+            for (; partition.store.count("list") < listings + 4; written++) {
+                partition.send(Batches.keyed("key", "x"));
+                partition.awaitIntactBucket();
+            }
+            assertThat(partition.readAll()).hasSize(written - (int) first.toOffset());
+            assertThat(partition.leader().offsets().localStartOffset()).isEqualTo(first.toOffset());
+            assertThat(partition.manifest().oldestStartOffset()).isZero();
+            assertThat(partition.store.count("delete")).isZero();
+
+            partition.hosts.configure(partition.id, deleting);
+            until(() -> assertThat(partition.store.segments()).doesNotContain(TieredPartition.keyOf(first)));
+            until(() -> assertThat(earliest(partition)).isGreaterThan(first.toOffset()));
+        }
+    }
+
+    @Test
     void aCompactedLogStaysOnTheDisksUntilItsFirstUploadIsComplete() throws Exception {
         LogConfig compacted = CONFIG.with(new LogConfig.Compaction(true, DAY_MS, DAY_MS, Long.MAX_VALUE, 0.5));
         try (TieredPartition partition = new TieredPartition(directory, 1, compacted.with(LogConfig.Tiering.OFF))) {

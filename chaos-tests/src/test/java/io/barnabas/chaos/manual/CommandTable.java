@@ -131,6 +131,7 @@ final class CommandTable {
             DESTROYS | link reverse           | missing                                  | !no link 'missing'
             DESTROYS | link delete            | missing                                  | !no link 'missing'
             DESTROYS | upgrade finish         |                                          | level
+            DESTROYS | quorum confirm-settings |                                         | need no confirmation
             DESTROYS | quorum recover         | --config CONFIG                          | !needs no recovery
             DESTROYS | quorum rejoin          | --config CONFIG --to 2@127.0.0.1:1       | !node 1 is running
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.chaos.manual.Operator.Result;
+import io.barnabas.chaos.manual.Procedure.Step;
 import io.barnabas.chaos.manual.site.TestsPage;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.FileTree;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
@@ -54,13 +56,21 @@ class QuorumRecoveryTest {
     @Test
     @TestsPage(PAGE)
     void twoOfFiveVotersBringTheClusterBack() throws Exception {
-        machines = new Machines(directory, 5, Map.of("balance.mode", "off", "balance.interval.ms", "500"));
+        machines = new Machines(
+                directory,
+                5,
+                Map.of("balance.mode", "off", "balance.interval.ms", "500", "log.retention.check.interval.ms", "100"));
         operator = new Operator(machines);
         Records wide = Records.create(machines, "wide", COUNT, 3, 4, 5, 1, 2);
         Records pair = Records.create(machines, "pair", COUNT, 3, 1, 2);
         Records gone = Records.create(machines, "gone", COUNT, 3, 4, 5);
         Records damaged = Records.create(machines, "damaged", COUNT, 4, 5, 2);
         commit(Map.of(WIDE, new OffsetAndMetadata(1_000), PAIR, new OffsetAndMetadata(3)));
+        try (Admin admin = new ClusterClient(machines.bootstrap()).admin()) {
+            admin.createTopics(List.of(new NewTopic("aged", Map.of(0, List.of(2)))))
+                    .all()
+                    .get();
+        }
         loseMajority(wide);
 
         restoreOldMetadataOfNode2();
@@ -83,7 +93,7 @@ class QuorumRecoveryTest {
         await().atMost(Operator.TIMEOUT)
                 .pollInSameThread()
                 .untilAsserted(() -> assertThat(operator.run(dryRun).text())
-                        .contains("the replicas on nodes 1, 2", "all acknowledged records of 1 partition")
+                        .contains("the replicas on nodes 1, 2", "all acknowledged records of 2 partitions")
                         .containsSubsequence("the newest", "wide:0", "ALL records", "gone:0", "node 3:", "node 5:"));
         assertThat(named(1, "metadata-")).noneMatch(path -> path.toString().contains("recover"));
 
@@ -120,6 +130,7 @@ class QuorumRecoveryTest {
         assertThatThrownBy(() -> Node.start(old)).hasMessageContaining("node 3 was excluded from its cluster");
         assertThat(operator.type(4, RECOVER + " --yes").text()).contains("node 4 was excluded from its cluster");
 
+        oldRecordsExpireOnlyAfter(steps.step("On node1, check the settings"));
         FileTree.delete(machines.data(3));
         operator.on(3, steps.step("On each replacement machine").commands());
         machines.awaitServing();
@@ -129,6 +140,25 @@ class QuorumRecoveryTest {
         });
         operator.followUntilShown(steps.step("On node1, repeat this command"));
         steps.end();
+    }
+
+    /** The records are from 1970, and the recovery has lost their topic's unlimited retention. */
+    private void oldRecordsExpireOnlyAfter(Step confirmation) throws IOException {
+        Records aged = new Records(machines, "aged", 0);
+        String advice = operator.type(1, "barnabas status").advice("quorum confirm-settings");
+        assertThat(operator.run(advice + " --dry-run").text()).contains("This deletes the records");
+        assertThat(aged.read()).isEqualTo(numbers(COUNT));
+
+        operator.follow(1, confirmation);
+
+        await().atMost(Operator.TIMEOUT)
+                .pollInSameThread()
+                .ignoreExceptions()
+                .until(() -> aged.read().isEmpty());
+        await().atMost(Operator.TIMEOUT).pollInSameThread().untilAsserted(() -> {
+            assertThat(operator.type(1, "barnabas status").text()).doesNotContain(advice);
+            assertThat(operator.run(advice).text()).contains("need no confirmation");
+        });
     }
 
     /** Leaves node 1 with the newer metadata once that of node 2 is restored, and node 2 with the longer log. */
@@ -143,7 +173,10 @@ class QuorumRecoveryTest {
         machines.useNode(2);
         new Records(machines, "wide", 0).write(COUNT, 2 * COUNT, 0);
         await().atMost(Operator.TIMEOUT).until(() -> wide.segmentText(2).contains("record 9."));
+        operator.run("barnabas config set topic:aged retention.ms=-1");
         Records.create(machines, "late", COUNT, 2);
+        // Node 2 has applied the retention, since it has created a later topic.
+        new Records(machines, "aged", 0).write(0, COUNT, 0, 1);
         machines.useNode(1);
         machines.stopAll();
     }

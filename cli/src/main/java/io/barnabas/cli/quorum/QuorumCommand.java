@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
             QuorumRemoveVoterCommand.class,
             QuorumTransferCommand.class,
             QuorumRecoverCommand.class,
-            QuorumRejoinCommand.class
+            QuorumRejoinCommand.class,
+            QuorumConfirmSettingsCommand.class
         })
 public final class QuorumCommand {}

@@ -175,6 +175,8 @@ final class QuorumRecoverCommand implements Runnable {
     }
 
     private void report(NodeConfig node, Progress progress, List<String> unannounced, PrintWriter out) {
+        out.println("The settings may be outdated, so retention and compaction are suspended. When the cluster is"
+                + " running, check the settings and run '" + Program.line("barnabas quorum confirm-settings") + "'.");
         out.println("Some transactions may still be open. When the cluster is running, restart their producers"
                 + " and run '" + Program.line("barnabas transaction hanging")
                 + "'. Abort each transaction that no coordinator knows with '"

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules;
 
+import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -94,7 +95,7 @@ public final class QuorumRecoveryRules {
                 next = next.withPartition(topic.id(), skipped(partition, self, index));
             }
         }
-        return next.withIndex(index);
+        return DeletionHold.untilConfirmed(next).withIndex(index);
     }
 
     /** Returns the replication factor of each topic, or the one that it was about to get. */

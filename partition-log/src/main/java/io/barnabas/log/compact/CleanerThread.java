@@ -117,7 +117,10 @@ public final class CleanerThread implements AutoCloseable {
     }
 
     private Optional<CleanPlan> duePlan(CleanableLog log, long nowMs) {
-        if (!log.isOpen() || !log.config().compaction().enabled() || restUntilMs.containsKey(log.name())) {
+        if (!log.isOpen()
+                || !log.config().compaction().enabled()
+                || log.config().holdsDeletions()
+                || restUntilMs.containsKey(log.name())) {
             return Optional.empty();
         }
         CleanPlan plan = LogCleaner.plan(log, nowMs);

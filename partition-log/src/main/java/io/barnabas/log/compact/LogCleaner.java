@@ -86,7 +86,7 @@ public final class LogCleaner {
      * Cleans a log by a plan.
      *
      * @return empty when the log was trimmed or began anew meanwhile, so that a new plan is needed
-     * @throws InterruptedIOException when the cleaner is stopping or the log was closed
+     * @throws InterruptedIOException when the cleaner is stopping, or the log was closed or has begun to hold deletions
      * @throws IOException when a disk fails; segments cleaned so far stay clean
      */
     public Optional<Report> clean(CleanableLog log, CleanPlan plan, long nowMs) throws IOException {
@@ -293,6 +293,9 @@ public final class LogCleaner {
             try (Compactable.Rewrite replacement = begun.get()) {
                 write(base, end, unchangedTo, replacement);
                 replacement.finish();
+                if (log.config().holdsDeletions()) {
+                    throw stopped();
+                }
                 if (!transactions.removedMarkers().isEmpty()) {
                     // Before the markers are removed: a consumer that is told of an aborted transaction waits for its
                     // marker.

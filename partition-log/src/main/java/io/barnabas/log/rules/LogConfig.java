@@ -14,6 +14,7 @@ package io.barnabas.log.rules;
  * @param compression how batches are compressed when they are stored
  * @param tiering whether the log is uploaded to an object store, and what stays on the disks then
  * @param isCopy whether the log takes batches of another log, at the offsets that they have there, and none of producers
+ * @param holdsDeletions whether retention, compaction and the removal of objects wait; a requested trim does not
  */
 public record LogConfig(
         int maxMessageBytes,
@@ -25,7 +26,8 @@ public record LogConfig(
         Timestamps timestamps,
         Compression compression,
         Tiering tiering,
-        boolean isCopy) {
+        boolean isCopy,
+        boolean holdsDeletions) {
 
     /** Kafka's defaults. */
     public static final LogConfig DEFAULT = new LogConfig(
@@ -38,6 +40,7 @@ public record LogConfig(
             Timestamps.DEFAULT,
             Compression.DEFAULT,
             Tiering.OFF,
+            false,
             false);
 
     public LogConfig {
@@ -58,7 +61,8 @@ public record LogConfig(
                 timestamps,
                 compression,
                 tiering,
-                isCopy);
+                isCopy,
+                holdsDeletions);
     }
 
     /** Returns these settings with another limit of an unpacked record. */
@@ -73,7 +77,8 @@ public record LogConfig(
                 timestamps,
                 compression,
                 tiering,
-                isCopy);
+                isCopy,
+                holdsDeletions);
     }
 
     /** Returns these settings with another {@code min.insync.replicas}. */
@@ -88,7 +93,8 @@ public record LogConfig(
                 timestamps,
                 compression,
                 tiering,
-                isCopy);
+                isCopy,
+                holdsDeletions);
     }
 
     /** Returns these settings with other segments. */
@@ -103,7 +109,8 @@ public record LogConfig(
                 timestamps,
                 compression,
                 tiering,
-                isCopy);
+                isCopy,
+                holdsDeletions);
     }
 
     /** Returns these settings with another retention. */
@@ -118,7 +125,8 @@ public record LogConfig(
                 timestamps,
                 compression,
                 tiering,
-                isCopy);
+                isCopy,
+                holdsDeletions);
     }
 
     /** Returns these settings with another compaction. */
@@ -133,7 +141,8 @@ public record LogConfig(
                 timestamps,
                 compression,
                 tiering,
-                isCopy);
+                isCopy,
+                holdsDeletions);
     }
 
     /** Returns these settings with other timestamps. */
@@ -148,7 +157,8 @@ public record LogConfig(
                 other,
                 compression,
                 tiering,
-                isCopy);
+                isCopy,
+                holdsDeletions);
     }
 
     /** Returns these settings with another compression. */
@@ -163,7 +173,8 @@ public record LogConfig(
                 timestamps,
                 other,
                 tiering,
-                isCopy);
+                isCopy,
+                holdsDeletions);
     }
 
     /** Returns these settings with another tiering. */
@@ -178,7 +189,8 @@ public record LogConfig(
                 timestamps,
                 compression,
                 other,
-                isCopy);
+                isCopy,
+                holdsDeletions);
     }
 
     /** Returns these settings for a log that is a copy of another. */
@@ -193,7 +205,24 @@ public record LogConfig(
                 timestamps,
                 compression,
                 tiering,
-                true);
+                true,
+                holdsDeletions);
+    }
+
+    /** Returns these settings with or without a hold on deletions. */
+    public LogConfig holdingDeletions(boolean holds) {
+        return new LogConfig(
+                maxMessageBytes,
+                maxRecordBytes,
+                minInsyncReplicas,
+                segments,
+                retention,
+                compaction,
+                timestamps,
+                compression,
+                tiering,
+                isCopy,
+                holds);
     }
 
     /**

@@ -359,8 +359,9 @@ final class Archiver {
     }
 
     private void deleteExpired(Manifest manifest, RemoteStorageConfig config, long nowMs) throws IOException {
-        LogConfig.Retention retention = local.config().retention();
-        if (!retention.enabled()) {
+        LogConfig settings = local.config();
+        LogConfig.Retention retention = settings.retention();
+        if (!retention.enabled() || settings.holdsDeletions()) {
             return;
         }
         long start = TieredRetention.logStart(

@@ -75,6 +75,10 @@ final class LocalRetention {
     }
 
     private long wantedStart(Manifest manifest, long nowMs) throws IOException {
+        // The store has these records, so the hold is not worth a full disk.
+        if (local.config().holdsDeletions() && !local.isShortOfSpace()) {
+            return 0;
+        }
         long storedTo = storedTo(manifest);
         long committed = local.offsets().highWatermark();
         long early = local.isShortOfSpace()

@@ -63,12 +63,17 @@ final class Sweeper {
         return Math.clamp(config.keepExpiredMs(), SHORTEST_GRACE_MS, LONGEST_GRACE_MS);
     }
 
+    /** Returns the time before which records must have left the log to leave the backup too. */
+    private long expiredMs(RemoteStorageConfig config, long nowMs) {
+        return local.config().holdsDeletions() ? Long.MIN_VALUE : nowMs - config.keepExpiredMs();
+    }
+
     /** Whether a sweep is due: at once for a new leader or new damage, soon while something is wrong, and rarely when nothing changes. */
     boolean isDue(Manifest manifest, RemoteStorageConfig config, long nowMs) {
         if (checks.hasNewDamage() || writer.losses() != sweptLosses) {
             return true;
         }
-        boolean hasChanged = manifest.hasExpired(nowMs - config.keepExpiredMs())
+        boolean hasChanged = manifest.hasExpired(expiredMs(config, nowMs))
                 || isUnfinished
                 || manifest.stamp().revision() != sweptRevision;
         long pauseMs = hasChanged ? graceMs(config) : routineMs(config);
@@ -134,7 +139,7 @@ final class Sweeper {
         Manifest reduced = withoutLost(before, missing, usable);
         List<StoredPartition.Indexed> found = fillings(reduced, usable, sizes);
         boolean isRepaired = !reduced.equals(before) || !found.isEmpty();
-        long expiredMs = nowMs - config.keepExpiredMs();
+        long expiredMs = expiredMs(config, nowMs);
         // The write proves that no later leader has taken over, and settles earlier writes whose outcome was unknown.
         Manifest after = isRepaired || !condemned.isEmpty() || before.hasExpired(expiredMs)
                 ? writer.update(manifest ->
@@ -216,7 +221,7 @@ final class Sweeper {
         Manifest manifest = compared.manifest();
         Set<SegmentName> garbage = new HashSet<>(SweepRule.garbage(manifest, compared.objects()));
         garbage.removeAll(compared.uploading());
-        if (nowMs - condemnedMs >= graceMs(config)) {
+        if (!local.config().holdsDeletions() && nowMs - condemnedMs >= graceMs(config)) {
             List<SegmentName> due = garbage.stream()
                     .filter(condemned::contains)
                     .filter(name -> SweepRule.replacements(manifest, name).stream()

@@ -137,11 +137,15 @@ public final class ReplicaChores implements AutoCloseable {
     /** Deletes the records that are beyond the retention, if the replica leads. A tiered log has its own retention. */
     private void retain(KeptReplica replica) {
         Optional<SegmentLog> segments = replica.segments();
-        LogConfig.Retention retention = replica.config().retention();
+        // A replica has the node's defaults until it gets its topic's settings, and leads only after that.
+        boolean leads = replica.leads();
+        LogConfig config = replica.config();
+        LogConfig.Retention retention = config.retention();
         if (segments.isEmpty()
                 || !retention.enabled()
-                || !replica.leads()
-                || replica.config().tiering().isEnabled()) {
+                || config.holdsDeletions()
+                || !leads
+                || config.tiering().isEnabled()) {
             return;
         }
         try {

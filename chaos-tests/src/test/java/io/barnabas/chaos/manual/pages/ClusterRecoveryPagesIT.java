@@ -76,6 +76,7 @@ class ClusterRecoveryPagesIT {
         page.next("--dry-run").anyNumbers().on("node1");
         page.next("quorum recover").typing("recover").anyNumbers().on("node1");
         page.next("node start").inBackgroundOn("node1");
+        page.next("confirm-settings").on("node1");
         page.next("quorum format").inBackgroundOn("node2", "node3");
         page.next("status").repeated().on("node1");
         site.machine("node1").await("barnabas quorum status | grep -cE 'voter|leader' | grep -x 4");

@@ -1,6 +1,7 @@
 package io.barnabas.metadata.rules.group;
 
 import io.barnabas.metadata.rules.group.GroupRecord.CommittedOffset;
+import io.barnabas.metadata.rules.image.DeletionHold;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,8 @@ final class OffsetExpiry {
 
     private boolean expired(Group group, CommittedOffset offset, Turn turn) {
         OptionalLong sinceMs = group.unusedSinceMs(offset);
-        if (sinceMs.isEmpty()) {
+        // A recovery may have lost the later commits and the members of a group that is in use.
+        if (sinceMs.isEmpty() || DeletionHold.coversCluster(turn.image())) {
             return false;
         }
         long retentionMs = groups.settings().offsets().retentionMs();

@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
+import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -335,6 +336,19 @@ class OffsetRulesTest {
             assertThat(groups()).isEmpty();
             assertThat(shard.store().offsets("g")).isEmpty();
             assertThat(shard.records().getLast()).isEqualTo(new GroupRecord.GroupRemoved("g"));
+        }
+
+        @Test
+        void onlyAfterTheSettingsAreConfirmed() {
+            commit(at("t", 0, 1, ""));
+            MetadataImage confirmed = shard.image();
+            shard.image(DeletionHold.untilConfirmed(confirmed));
+            shard.pass(OFFSETS.retentionMs() + OFFSETS.checkIntervalMs());
+            assertThat(offsets()).containsExactly(1L);
+
+            shard.image(confirmed);
+            shard.pass(OFFSETS.checkIntervalMs());
+            assertThat(shard.store().offsets("g")).isEmpty();
         }
 
         @Test

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
 import io.barnabas.log.store.ObjectStore;
+import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.backup.rules.BackupChoice;
@@ -107,6 +108,7 @@ final class BackupSweeper {
         List<BackupName> thinned = Thinning.obsolete(backups.names(), pinned, retentionMs(image), clockMs.getAsLong());
         // The older backups may be the only intact ones.
         if (!thinned.isEmpty()
+                && !DeletionHold.coversCluster(image)
                 && backups.firstIntact(List.of(backups.names().getLast()), LOG::warn)
                         .isPresent()) {
             thinned.forEach(name -> obsolete.add(BackupDirectory.keyOf(name)));
@@ -259,7 +261,8 @@ final class BackupSweeper {
     }
 
     private boolean isDue(String directory, Marker marker, MetadataImage image) {
-        return clockMs.getAsLong() - marker.noticedMs() >= retentionMs(image)
+        return !DeletionHold.coversCluster(image)
+                && clockMs.getAsLong() - marker.noticedMs() >= retentionMs(image)
                 && image.topic(directory.split("/", -1)[1])
                         .flatMap(topic -> StorageLayout.directoryOf(image, topic))
                         .filter(directory::equals)

@@ -16,6 +16,12 @@ import java.util.stream.Stream;
 /** The settings of nodes that can change while they run, for one node or for all. The metadata keeps their values. */
 public final class DynamicKeys {
 
+    /**
+     * The key that confirms the settings after a recovery, when it alone is set to {@code true} for all nodes. It is never
+     * stored, so that no export, backup or replacement of all settings can confirm them.
+     */
+    public static final String CONFIRM_SETTINGS = "recovery.settings.confirmed";
+
     private static final Pattern COARSE_TIME = Pattern.compile("^(log\\.(?:roll|retention))\\.(?:hours|minutes)$");
     static final Pattern LISTENER_PREFIX = Pattern.compile("^listener\\.name\\.[^.]+\\.");
 

@@ -445,6 +445,7 @@ public final class TopicConfigs {
                         LZ4_LEVEL.in(overrides, node),
                         ZSTD_LEVEL.in(overrides, node)),
                 LogConfig.Tiering.OFF,
-                !FOLLOWS.in(overrides, node).isEmpty());
+                !FOLLOWS.in(overrides, node).isEmpty(),
+                false);
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.net.health;
 
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
@@ -10,6 +11,7 @@ import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.config.BalanceKeys;
 import io.barnabas.net.health.rules.ClusterLayout;
+import io.barnabas.net.health.rules.DeletionHoldFindings;
 import io.barnabas.net.health.rules.Finding;
 import io.barnabas.net.health.rules.HealthRule;
 import io.barnabas.net.health.rules.LinkFindings;
@@ -66,6 +68,7 @@ public final class HealthCheck {
         return observe()
                 .thenApply(seen -> access.allowsCluster(Operation.DESCRIBE)
                         ? HealthRule.verdict(seen.cluster())
+                                .with(DeletionHoldFindings.of(broker.quorum().image()))
                                 .with(LinkFindings.of(seen.links()))
                                 .with(otherHistories())
                         : HealthRule.verdict(
@@ -136,12 +139,13 @@ public final class HealthCheck {
                 balancing(image, defaults),
                 image.topics().values().stream()
                         .map(topic -> ClusterLayout.Topic.of(
-                                topic.name(),
-                                topic.configs(),
-                                defaults,
-                                topic.partitions().stream()
-                                        .map(partition -> layout(image, partition))
-                                        .toList()))
+                                        topic.name(),
+                                        topic.configs(),
+                                        defaults,
+                                        topic.partitions().stream()
+                                                .map(partition -> layout(image, partition))
+                                                .toList())
+                                .holdingDeletions(DeletionHold.covers(image, topic.id())))
                         .toList());
     }
 

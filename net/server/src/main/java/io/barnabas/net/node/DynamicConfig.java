@@ -6,6 +6,7 @@ import io.barnabas.log.RemoteStorageConfig;
 import io.barnabas.log.TieredLogStarts;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.ThrottledReplicas;
+import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -57,6 +58,7 @@ final class DynamicConfig {
         // A restore chooses the limit of its topic itself.
         boolean isCopy = !follows.isEmpty() && RestoreMark.parse(follows).isEmpty();
         return asked.with(StorageLayout.tiering(image, topic, asked.retention()))
+                .holdingDeletions(DeletionHold.covers(image, topic.id()))
                 .withMaxMessageBytes(isCopy ? largest : Math.min(asked.maxMessageBytes(), largest));
     }
 

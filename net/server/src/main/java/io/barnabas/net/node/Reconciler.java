@@ -111,7 +111,10 @@ final class Reconciler implements AutoCloseable {
     private void offer(MetadataImage next) {
         MetadataImage last = newest;
         newest = next;
-        if (last.topics() != next.topics() || last.nodes() != next.nodes() || last.configs() != next.configs()) {
+        if (last.topics() != next.topics()
+                || last.nodes() != next.nodes()
+                || last.configs() != next.configs()
+                || last.links() != next.links()) {
             planSoon();
         }
     }

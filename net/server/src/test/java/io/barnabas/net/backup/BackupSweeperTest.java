@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -134,6 +135,19 @@ class BackupSweeperTest {
         sweep(WEEK, older);
 
         assertThat(root.resolve(DIRECTORY)).exists();
+    }
+
+    @Test
+    void nothingIsDeletedUntilTheSettingsAreConfirmed() throws IOException {
+        List<BackupName> all = List.of(backup(1), backup(2));
+        sweep(0, DeletionHold.untilConfirmed(MetadataImage.EMPTY));
+        sweep(2 * WEEK, DeletionHold.untilConfirmed(MetadataImage.EMPTY));
+        assertThat(root.resolve(DIRECTORY)).exists();
+        assertThat(new BackupDirectory(objects).names()).isEqualTo(all);
+
+        sweep(0, MetadataImage.EMPTY);
+        assertThat(root.resolve(DIRECTORY)).doesNotExist();
+        assertThat(new BackupDirectory(objects).names()).containsExactly(all.getLast());
     }
 
     @Test

@@ -157,7 +157,8 @@ class TopicConfigsTest {
                         new LogConfig.Timestamps(true, 10, 11),
                         new LogConfig.Compression("zstd", 1, 2, -3),
                         LogConfig.Tiering.OFF,
-                        true));
+                        true,
+                        false));
     }
 
     @ParameterizedTest

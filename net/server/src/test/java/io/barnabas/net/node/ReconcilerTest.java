@@ -3,8 +3,14 @@ package io.barnabas.net.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barnabas.log.PartitionSpec;
+import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.LinkSource;
+import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.kafka.testing.FakeQuorum;
@@ -15,6 +21,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -96,6 +103,32 @@ class ReconcilerTest {
                 new ConfigResource.AllNodes(), Map.of("min.insync.replicas", "2"), List.of()));
 
         until(() -> host.specs.values().stream().allMatch(spec -> spec.config().minInsyncReplicas() == 2));
+    }
+
+    @Test
+    void theTopicsOfALinkHoldDeletionsWhileItReverses() {
+        quorum.apply(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.Feature.LINKS.level()));
+        create(TOPIC, "orders", 1);
+        create(new UUID(3, 3), "other", 1);
+        until(() -> host.specs.size() == 2);
+        Link.Definition source = new Link.Definition(
+                new LinkSource("primary", List.of("primary:9092"), Map.of()), List.of(), Optional.empty());
+
+        quorum.apply(new LinkCommand.CreateReversingLink(
+                new LinkCommand.CreateLink(new UUID(4, 4), "back", source, 0),
+                Map.of(TOPIC, new MirrorTopic("", 0, List.of(0L)))));
+        until(() -> heldTopics().equals(List.of("orders")));
+
+        quorum.apply(new LinkCommand.FinishReverse(
+                quorum.image().links().named("back").orElseThrow().ref(), 0));
+        until(() -> heldTopics().isEmpty());
+    }
+
+    private List<String> heldTopics() {
+        return host.specs.values().stream()
+                .filter(spec -> spec.config().holdsDeletions())
+                .map(PartitionSpec::topic)
+                .toList();
     }
 
     @Test

@@ -4,11 +4,13 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.group.GroupOverrides;
 import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
+import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.api.Proposals;
@@ -52,6 +54,8 @@ import org.jspecify.annotations.Nullable;
 final class ConfigChanges {
 
     private static final long SCHEDULE_TIMEOUT_MS = 10_000;
+    private static final Change.Alter CONFIRMATION =
+            new Change.Alter(Map.of(DynamicKeys.CONFIRM_SETTINGS, "true"), List.of());
 
     private final Broker broker;
     private final EventLoop eventLoop;
@@ -251,6 +255,9 @@ final class ConfigChanges {
         NodeSettings here = broker.nodeSettings();
         Map<String, String> before = new NodeSettings(present, Map.of(), here.file()).inForce();
         return wellFormed(change.apply(present), asked -> {
+            if (node.isEmpty() && asked.equals(CONFIRMATION)) {
+                return confirmSettings(validateOnly);
+            }
             Map<String, String> set = new HashMap<>(asked.set());
             set.entrySet().removeIf(config -> DynamicKeys.isReload(config.getKey(), config.getValue(), before));
             NodeSettings after = new NodeSettings(
@@ -277,6 +284,16 @@ final class ConfigChanges {
                     .thenCompose(unusable -> unusable.map(reason -> done(Errors.INVALID_REQUEST, reason))
                             .orElseGet(() -> decommissionAndPropose(command, validateOnly)));
         });
+    }
+
+    /** Ends the {@link DeletionHold}. No node serves with an image from before the recovery, so none can miss a hold. */
+    private CompletableFuture<Result> confirmSettings(boolean validateOnly) {
+        return DeletionHold.coversCluster(broker.quorum().image())
+                ? propose(
+                        new MetadataCommand.AlterConfigs(
+                                RecoveryState.RESOURCE, Map.of(), List.of(DeletionHold.UNCONFIRMED)),
+                        validateOnly)
+                : done(Errors.RESOURCE_NOT_FOUND, "the settings need no confirmation");
     }
 
     /** Returns why a setting cannot be given to one node, or to all, in this cluster; empty when it can. */

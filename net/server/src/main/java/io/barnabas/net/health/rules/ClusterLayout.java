@@ -54,6 +54,11 @@ public record ClusterLayout(
                     TopicConfigs.FOLLOWS.in(settings, node),
                     partitions);
         }
+
+        /** Returns this topic with or without a hold on deletions, during which a shorter retention frees nothing. */
+        public Topic holdingDeletions(boolean holds) {
+            return new Topic(name, minInsyncReplicas, expires && !holds, follows, partitions);
+        }
     }
 
     /**

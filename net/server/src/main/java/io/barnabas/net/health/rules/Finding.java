@@ -34,6 +34,7 @@ public record Finding(
         RECOVERED_UNREPLICATED,
         SHUT_OUT_NODE,
         RIVAL_HISTORY,
+        SETTINGS_UNCONFIRMED,
         SET_ASIDE,
         LINK_BEHIND,
         LINK_STOPPED,

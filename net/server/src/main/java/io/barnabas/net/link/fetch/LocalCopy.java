@@ -5,6 +5,7 @@ import io.barnabas.log.ProducerContext;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.LinkCommand;
+import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
@@ -225,7 +226,10 @@ final class LocalCopy implements Destination {
     /** Deletes the records that the source has deleted. A trim that fails is repeated by the next call. */
     void trim(MirrorPartition.Progress progress) {
         long start = Math.min(progress.sourceStart(), progress.end());
-        if (progress.isVerified() && trim.isDone() && start > replica.offsets().logStartOffset()) {
+        if (progress.isVerified()
+                && trim.isDone()
+                && start > replica.offsets().logStartOffset()
+                && !DeletionHold.covers(broker.quorum().image(), topicId)) {
             trim = replica.trimTo(start);
         }
     }

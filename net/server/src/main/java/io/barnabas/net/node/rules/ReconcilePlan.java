@@ -5,6 +5,7 @@ import io.barnabas.log.replication.rules.Members;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.Truncation;
 import io.barnabas.log.rules.LogConfig;
+import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
@@ -126,6 +127,7 @@ public record ReconcilePlan(List<Action> actions) {
     public static boolean concernsAll(MetadataImage before, MetadataImage after, int nodeId) {
         return !incarnation(before, nodeId).equals(incarnation(after, nodeId))
                 || before.featureLevel() != after.featureLevel()
+                || DeletionHold.differs(before, after)
                 || !addresses(before).equals(addresses(after))
                 || !NodeOverrides.ofAll(before).equals(NodeOverrides.ofAll(after))
                 || !NodeOverrides.of(before, nodeId).equals(NodeOverrides.of(after, nodeId));

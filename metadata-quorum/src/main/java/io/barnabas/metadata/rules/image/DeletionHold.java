@@ -1,0 +1,50 @@
+package io.barnabas.metadata.rules.image;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Decides when nothing may be deleted automatically. After a recovery the settings may be older than the operator's last
+ * changes, so the whole cluster waits for a confirmation. During a reverse, the link's topics have records that are not saved
+ * yet. Deletions that a client requests are never held.
+ */
+public final class DeletionHold {
+
+    /** The key of {@link RecoveryState#RESOURCE} that the confirmation unsets. */
+    public static final String UNCONFIRMED = "settings.unconfirmed";
+
+    private DeletionHold() {}
+
+    /** Returns an image in which deletions wait until the operator has confirmed the settings. */
+    public static MetadataImage untilConfirmed(MetadataImage image) {
+        Map<String, String> values = new HashMap<>(RecoveryState.of(image).values());
+        values.put(UNCONFIRMED, "true");
+        return image.withConfigs(RecoveryState.RESOURCE, Map.copyOf(values));
+    }
+
+    /** Whether the hold covers all topics, the committed offsets and the backups. */
+    public static boolean coversCluster(MetadataImage image) {
+        return RecoveryState.of(image).values().containsKey(UNCONFIRMED);
+    }
+
+    /** Whether a topic keeps its records, whatever its settings are. */
+    public static boolean covers(MetadataImage image, UUID topicId) {
+        return coversCluster(image) || reversingTopics(image).stream().anyMatch(ids -> ids.contains(topicId));
+    }
+
+    /** Whether the hold may cover other topics in one image than in another. */
+    public static boolean differs(MetadataImage before, MetadataImage after) {
+        return coversCluster(before) != coversCluster(after)
+                || !reversingTopics(before).equals(reversingTopics(after));
+    }
+
+    private static List<Set<UUID>> reversingTopics(MetadataImage image) {
+        return image.links().all().stream()
+                .filter(link -> link.state() == Link.State.REVERSING)
+                .map(link -> link.mirrors().keySet())
+                .toList();
+    }
+}
