@@ -36,7 +36,7 @@ class ArchitectureTest {
                         |                 | link.report link delay find clock
                         | node.container  | node.data node.settings text
                         | node.recovery   | node.data node.settings health kafka config client security.access raft (root) topic
-                        |                 | text
+                        |                 | text backup
                         | node.data       | node.settings config raft (root)
                         | node.settings   | kafka config security.access security.login text raft frame tls (root)
                         | node.rules      | link.status

@@ -1,5 +1,6 @@
 package io.barnabas.cli.quorum;
 
+import io.barnabas.cli.shared.Controls;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.net.node.recovery.QuorumRecovery;
 import io.barnabas.net.node.recovery.RecoveryPlan;
@@ -80,6 +81,8 @@ final class RecoveryPlanText {
                     + " started, start it instead):");
             nodes.shutOut().forEach((node, reason) -> lines.add("  node " + node + ": " + reason));
         }
+        lines.addAll(plan.backup().notes());
+        plan.backup().differences().forEach(difference -> lines.add("  " + Controls.shown(difference)));
         if (plan.featureLevel() < QuorumRecovery.FEATURE_LEVEL) {
             lines.add("The feature level will be raised from " + plan.featureLevel() + " to "
                     + QuorumRecovery.FEATURE_LEVEL

@@ -7,6 +7,7 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.image.ConfigResource;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
@@ -99,19 +100,25 @@ final class BackupWriter {
     private Encoded encode(long term, long timeMs, Map<TopicPartition, Long> highWatermarks) throws IOException {
         ByteString.Output buffer = ByteString.newOutput();
         try (BackupFormat.Writer writer = new BackupFormat.Writer(buffer, image.clusterId(), timeMs)) {
-            Stream<BackupEntry> entries = Stream.<Stream<? extends BackupEntry>>of(
-                            image.topics().values().stream().map(topic -> topic(topic, highWatermarks)),
-                            image.configs().entrySet().stream().flatMap(BackupWriter::settings),
-                            image.security().users().entrySet().stream().flatMap(BackupWriter::credentials),
-                            image.security().rules().all().map(BackupWriter::acl),
-                            image.security().quotas().limits().entrySet().stream()
-                                    .map(BackupWriter::quota),
-                            positions())
-                    .flatMap(Function.identity());
+            if (image.has(FeatureLevels.Feature.HISTORIES)) {
+                writer.add(new BackupEntry.Origin(image.index()));
+            }
+            Stream<BackupEntry> entries = Stream.concat(entriesOf(image, highWatermarks), positions());
             // An iterator would gather each inner stream whole.
             entries.forEach(entry -> add(writer, entry, buffer));
         }
         return new Encoded(image, new BackupName(timeMs, term, topicsHash()), buffer.toByteString());
+    }
+
+    /** Returns the entries that describe an image. */
+    static Stream<BackupEntry> entriesOf(MetadataImage image, Map<TopicPartition, Long> highWatermarks) {
+        return Stream.<Stream<? extends BackupEntry>>of(
+                        image.topics().values().stream().map(topic -> topic(image, topic, highWatermarks)),
+                        image.configs().entrySet().stream().flatMap(BackupWriter::settings),
+                        image.security().users().entrySet().stream().flatMap(BackupWriter::credentials),
+                        image.security().rules().all().map(BackupWriter::acl),
+                        image.security().quotas().limits().entrySet().stream().map(BackupWriter::quota))
+                .flatMap(Function.identity());
     }
 
     /** Writes a backup, and reads it back. */
@@ -158,7 +165,8 @@ final class BackupWriter {
         return (int) hash.getValue();
     }
 
-    private BackupEntry.Topic topic(TopicInfo topic, Map<TopicPartition, Long> highWatermarks) {
+    private static BackupEntry.Topic topic(
+            MetadataImage image, TopicInfo topic, Map<TopicPartition, Long> highWatermarks) {
         Map<Integer, Long> ends = new HashMap<>();
         for (PartitionInfo partition : topic.partitions()) {
             Optional.ofNullable(highWatermarks.get(new TopicPartition(topic.name(), partition.partition())))

@@ -15,6 +15,9 @@ public sealed interface BackupEntry {
     /** The first line. */
     record Header(int format, String clusterId, long timeMs) implements BackupEntry {}
 
+    /** The Raft index of the metadata that was saved. Backups have it from feature level 9 on. */
+    record Origin(long index) implements BackupEntry {}
+
     /**
      * A topic.
      *

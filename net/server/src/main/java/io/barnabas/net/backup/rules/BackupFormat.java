@@ -30,14 +30,24 @@ public final class BackupFormat {
     public static final int VERSION = 1;
 
     private static final Map<Class<? extends BackupEntry>, String> KINDS = Map.of(
-            BackupEntry.Header.class, "backup",
-            BackupEntry.Topic.class, "topic",
-            BackupEntry.Settings.class, "settings",
-            BackupEntry.Credential.class, "credential",
-            BackupEntry.Acl.class, "acl",
-            BackupEntry.Quota.class, "quota",
-            BackupEntry.Group.class, "group",
-            BackupEntry.End.class, "end");
+            BackupEntry.Header.class,
+            "backup",
+            BackupEntry.Origin.class,
+            "origin",
+            BackupEntry.Topic.class,
+            "topic",
+            BackupEntry.Settings.class,
+            "settings",
+            BackupEntry.Credential.class,
+            "credential",
+            BackupEntry.Acl.class,
+            "acl",
+            BackupEntry.Quota.class,
+            "quota",
+            BackupEntry.Group.class,
+            "group",
+            BackupEntry.End.class,
+            "end");
 
     private static final Map<String, Class<? extends BackupEntry>> TYPES =
             KINDS.entrySet().stream().collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey));

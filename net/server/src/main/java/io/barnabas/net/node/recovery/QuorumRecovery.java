@@ -11,6 +11,7 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.backup.BackupComparison;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
@@ -114,7 +115,8 @@ public final class QuorumRecovery implements AutoCloseable {
 
     /** Asks all known nodes, and returns what a recovery would do. Changes nothing. */
     public RecoveryPlan plan() throws IOException, InterruptedException {
-        return plan(survey(search.ask(addresses(), callers)));
+        return plan(
+                survey(search.ask(addresses(), callers)), BackupComparison.of(metadata.image(), metadata.lastTerm()));
     }
 
     /** Returns the places where nodes may be, the most likely first. */
@@ -182,7 +184,7 @@ public final class QuorumRecovery implements AutoCloseable {
                 && metadata.voters().equals(Set.of(config.nodeId()));
     }
 
-    private RecoveryPlan plan(QuorumSurvey survey) throws IOException {
+    private RecoveryPlan plan(QuorumSurvey survey, BackupComparison backup) throws IOException {
         SortedSet<Integer> withoutMetadata = survey.survivors();
         withoutMetadata.removeAll(survey.holders());
         SortedMap<Integer, String> shutOut = new TreeMap<>();
@@ -203,7 +205,8 @@ public final class QuorumRecovery implements AutoCloseable {
                         .toList(),
                 new RecoveryPlan.Nodes(
                         config.nodeId(), new TreeSet<>(metadata.voters()), survey.holders(), withoutMetadata, shutOut),
-                partitions(image, survey.holders()));
+                partitions(image, survey.holders()),
+                backup);
     }
 
     private RecoveryPlan.Partitions partitions(MetadataImage image, Set<Integer> survivors) throws IOException {
@@ -245,7 +248,7 @@ public final class QuorumRecovery implements AutoCloseable {
     public Path apply(RecoveryPlan agreed) throws IOException, InterruptedException {
         SurvivorSearch.Result found = search.ask(addresses(), callers);
         QuorumSurvey survey = survey(found);
-        RecoveryPlan.Nodes nodes = plan(survey).nodes();
+        RecoveryPlan.Nodes nodes = plan(survey, agreed.backup()).nodes();
         if (!nodes.survivors().equals(agreed.nodes().survivors())
                 || !nodes.withoutMetadata().equals(agreed.nodes().withoutMetadata())) {
             throw new IOException("the set of responding nodes has just changed to " + survey.survivors()

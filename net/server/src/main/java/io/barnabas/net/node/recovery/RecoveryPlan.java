@@ -1,5 +1,6 @@
 package io.barnabas.net.node.recovery;
 
+import io.barnabas.net.backup.BackupComparison;
 import io.barnabas.net.node.recovery.rules.Loss;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +23,8 @@ public record RecoveryPlan(
         boolean isRepeated,
         List<String> offlineDirectories,
         Nodes nodes,
-        Partitions partitions) {
+        Partitions partitions,
+        BackupComparison backup) {
 
     /** Returns a sentence for each loss that this plan did not announce. */
     public List<String> unannounced(List<Loss> losses) {
