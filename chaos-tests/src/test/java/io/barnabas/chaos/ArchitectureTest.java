@@ -67,7 +67,7 @@ class ArchitectureTest {
                         | link.sync       | link.status kafka mirror compare link.source storage config client link.report
                         |                 | security.access security.quota (root)
                         | link.control    | kafka mirror link.source link.message client text link.report (root)
-                        | link.fetch      | topic kafka mirror link.source config client link.report (root)
+                        | link.fetch      | link.status topic kafka mirror link.source config client link.report (root)
                         | link.status     | kafka config client text link.report link.source
             topics      | topic           | kafka storage config client (root)
             connections | kafka           | config client telemetry security.access security.login security.quota text

@@ -42,6 +42,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.metadata.rules.image.StoredProblem;
 import io.barnabas.metadata.rules.image.TieredLogState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.transaction.Producer;
@@ -79,7 +80,8 @@ class GoldenMetadataTest {
             9,
             Map.of(ID, new MirrorTopic("t", 5, List.of(600L, -1L))),
             new LinkCheckpoint(6, 8, Map.of(ID, 2L), Map.of("groups", 3L)),
-            Set.of());
+            Set.of(),
+            List.of());
     private static final LinkCommand.CreateLink CREATE_LINK =
             new LinkCommand.CreateLink(LINK.id(), LINK.name(), LINK.definition(), 9);
     private static final DelegationToken TOKEN =
@@ -276,6 +278,9 @@ class GoldenMetadataTest {
                         new LinkCommand.RecordMirrorGap(
                                 LINK.ref(), ID, new MirrorGap(1, MirrorGap.Cause.RETENTION, 5, 9)),
                         new LinkCommand.ClearMirrorGaps(LINK.ref()),
+                        new LinkCommand.ResolveMirrorGap(LINK.ref(), ID, 1, MirrorGap.Cause.DIVERGED),
+                        new LinkCommand.StoreLinkProblems(
+                                LINK.ref(), "c", List.of(new StoredProblem("c", "k", "t", "a"))),
                         new LinkCommand.CheckpointLink(LINK.ref(), LINK.checkpoint()),
                         new LinkCommand.FailOverLink(LINK.ref(), Map.of(ID, List.of(600L, -1L)), 9),
                         new MetadataCommand.RaiseFeatureLevel(2))

@@ -15,7 +15,10 @@ import picocli.CommandLine.Spec;
         name = "clear-gaps",
         description = {
             "Stop reporting gaps, which are records that the source deleted before they were mirrored.",
-            "The records remain missing, and the node logs still list them. New gaps are reported as usual."
+            "The records remain missing, and the node logs still list them. New gaps are reported as usual.",
+            "Records that the standby has kept because the source may have lost them are deleted."
+                    + " A divergence and a missing start of a log stay until they are resolved, or"
+                    + " until you run this command after a failover."
         },
         mixinStandardHelpOptions = true,
         footer = {"", "Examples:", "  barnabas link clear-gaps paris"})

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
+import io.barnabas.cli.shared.Controls;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Pause;
@@ -19,6 +20,9 @@ import io.barnabas.net.link.message.ReverseMessages.Plan;
 import io.barnabas.net.link.message.ReverseMessages.PlannedTopic;
 import io.barnabas.net.link.message.ReverseMessages.Progress;
 import io.barnabas.net.link.message.ReverseMessages.Stage;
+import io.barnabas.net.link.report.LinkProblem;
+import io.barnabas.net.link.status.rules.LinkStatus;
+import io.barnabas.net.link.status.rules.LinkWords;
 import io.barnabas.net.text.Words;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -27,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -126,6 +131,7 @@ final class LinkReverseCommand implements Runnable {
             description = "How long to wait for the old cluster (default: ${DEFAULT-VALUE}).")
     private Duration timeout;
 
+    private final List<String> warnings = new ArrayList<>();
     private @Nullable Plan rehearsed;
 
     @Override
@@ -219,6 +225,7 @@ final class LinkReverseCommand implements Runnable {
 
     private void reverse(LinkClient primary, LinkClient old, Order order, String oldName) {
         PrintWriter messages = output.messages();
+        problems(primary).forEach(problem -> warn("Before the failover: " + LinkWords.text(problem)));
         if (!confirmation.proceed(() -> rehearse(old, order, oldName))) {
             print("planned", Optional.ofNullable(rehearsed).map(Plan::notes).orElse(List.of()), List.of());
             return;
@@ -240,13 +247,26 @@ final class LinkReverseCommand implements Runnable {
                     + lost.topic());
         }
         if (end.lostTopics().isEmpty()) {
-            messages.println("No records had to be saved");
+            boolean hasGap = problems(old).stream().anyMatch(problem -> problem.kind() == LinkProblem.Kind.GAP);
+            messages.println(hasGap ? "No records were saved" : "No records had to be saved");
         }
-        end.problems().forEach(problem -> spec.commandLine().getErr().println("warning: " + problem));
+        end.problems().forEach(this::warn);
         messages.println("Reversed link " + name + ": " + oldName + " follows this cluster, and has verified "
                 + Words.count(end.partitions(), "partition"));
         messages.println("The link is now on the old cluster: run 'barnabas link status " + name + "' there");
         print("applied", plan.notes(), end.lostTopics());
+    }
+
+    private List<LinkStatus.Problem> problems(LinkClient links) {
+        return links.ask(LinkRequest.of(Action.STATUS, name, LinkStatus.Query.ANY), LinkStatus.All.class)
+                .links()
+                .getFirst()
+                .problems();
+    }
+
+    private void warn(String problem) {
+        warnings.add(problem);
+        spec.commandLine().getErr().println("warning: " + Controls.shown(problem));
     }
 
     private List<String> rehearse(LinkClient old, Order order, String oldName) {
@@ -317,7 +337,8 @@ final class LinkReverseCommand implements Runnable {
 
     private void print(String result, List<String> notes, List<Lost> lost) {
         if (output.isJson()) {
-            Document document = new Document(result, rehearsed == null ? null : rehearsed.topics(), notes, lost);
+            List<String> all = Stream.concat(notes.stream(), warnings.stream()).toList();
+            Document document = new Document(result, rehearsed == null ? null : rehearsed.topics(), all, lost);
             Output.json(spec.commandLine().getOut(), ReportJson.fields(document));
         }
     }

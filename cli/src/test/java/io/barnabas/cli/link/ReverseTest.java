@@ -99,6 +99,7 @@ class ReverseTest {
                         + LYON.secureAddress() + " --source-config " + login(LYON, "mirror"),
                 LYON);
         assertThat(LYON.succeed("link reverse dr")).contains("lost.orders on the old cluster has 6 records");
+        assertThat(LYON.run("link reverse dr").err()).contains("could save them: offsets 1 to 2 of both:0");
         awaitEqual(ORDERS, PRICES, BOTH);
         assertThat(PARIS.read(LOST_ORDERS)).hasSize(6).endsWith("5=400");
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
 import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
+import io.barnabas.metadata.rules.image.StoredProblem;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -142,14 +143,29 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
     record ReleaseMirrorTopics(
             @Tag(1) Link.Ref link, @Tag(2) List<UUID> topicIds) implements OfLink {}
 
-    /** Stores that the source has removed records of a mirror partition before they were mirrored. */
+    /** Stores that a mirror partition differs from its source. */
     @Tag(96)
     record RecordMirrorGap(
             @Tag(1) Link.Ref link,
             @Tag(2) UUID topicId,
             @Tag(3) MirrorGap gap) implements OfLink {}
 
-    /** Removes the stored gaps of all topics of a link. */
+    /** Removes the gaps of a partition that have one cause, after its leader has found that the cause is gone. */
+    @Tag(110)
+    record ResolveMirrorGap(
+            @Tag(1) Link.Ref link,
+            @Tag(2) UUID topicId,
+            @Tag(3) int partition,
+            @Tag(4) MirrorGap.Cause cause) implements OfLink {}
+
+    /** Replaces the stored problems of one check of a link. */
+    @Tag(111)
+    record StoreLinkProblems(
+            @Tag(1) Link.Ref link,
+            @Tag(2) String check,
+            @Tag(3) List<StoredProblem> problems) implements OfLink {}
+
+    /** Removes the gaps and problems that the link does not check again. After a failover, that is all of them. */
     @Tag(97)
     record ClearMirrorGaps(@Tag(1) Link.Ref link) implements OfLink {}
 

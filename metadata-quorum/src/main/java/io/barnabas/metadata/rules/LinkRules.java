@@ -53,8 +53,10 @@ public final class LinkRules {
             case LinkCommand.UpdateMirrorTopic update -> MirrorTopicRules.update(image, link, update, index);
             case LinkCommand.MirrorItems items -> MirrorItemRules.apply(image, link, items, index);
             case LinkCommand.ReleaseMirrorTopics release -> MirrorTopicRules.release(image, link, release.topicIds());
-            case LinkCommand.RecordMirrorGap gap -> MirrorTopicRules.recordGap(image, link, gap);
-            case LinkCommand.ClearMirrorGaps _ -> MirrorTopicRules.clearGaps(image, link);
+            case LinkCommand.RecordMirrorGap gap -> LinkProblemRules.recordGap(image, link, gap);
+            case LinkCommand.ResolveMirrorGap gap -> LinkProblemRules.resolveGap(image, link, gap);
+            case LinkCommand.StoreLinkProblems problems -> LinkProblemRules.store(image, link, problems);
+            case LinkCommand.ClearMirrorGaps _ -> LinkProblemRules.clear(image, link);
             case LinkCommand.CheckpointLink stored -> checkpoint(image, link, stored.checkpoint());
             case LinkCommand.TruncatePartitions truncate -> TruncationRules.truncate(image, link, truncate, index);
             case LinkCommand.ReplaceMirrorTopic replace -> TruncationRules.replace(image, link, replace, index);
@@ -121,7 +123,8 @@ public final class LinkRules {
                 create.nowMs(),
                 Map.of(),
                 LinkCheckpoint.NONE,
-                Set.of());
+                Set.of(),
+                List.of());
         return MirrorTopicRules.close(image.withLink(link), link, topics, index);
     }
 
@@ -197,7 +200,7 @@ public final class LinkRules {
         if (link.ownsTopics()) {
             return wrongState(link, "marked as reversed");
         }
-        Link spent = link;
+        Link spent = link.withProblems(List.of());
         for (UUID topicId : link.mirrors().keySet()) {
             spent = spent.withoutMirror(topicId);
         }

@@ -4,7 +4,6 @@ import static io.barnabas.metadata.rules.LinkRules.done;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.List;
@@ -131,32 +130,6 @@ public final class MirrorTopicRules {
             smaller = smaller.withoutMirror(id);
         }
         return done(image.withLink(smaller));
-    }
-
-    static Outcome recordGap(MetadataImage image, Link link, LinkCommand.RecordMirrorGap record) {
-        MirrorGap gap = record.gap();
-        Optional<MirrorTopic> mirror = link.mirror(record.topicId());
-        if (mirror.isEmpty()
-                || image.topic(record.topicId())
-                        .flatMap(topic -> topic.partition(gap.partition()))
-                        .isEmpty()) {
-            return new Outcome.Refused(Refusal.UNKNOWN_TOPIC, "link '" + link.name() + "' has no such partition");
-        }
-        if (gap.from() < 0 || gap.to() <= gap.from()) {
-            return LinkRules.invalid("a gap from offset " + gap.from() + " cannot end before " + gap.to());
-        }
-        MirrorTopic next = mirror.get().withGaps(gap.addedTo(mirror.get().gaps()));
-        return done(image.withLink(link.withMirror(record.topicId(), next)));
-    }
-
-    static Outcome clearGaps(MetadataImage image, Link link) {
-        Link cleared = link;
-        for (Map.Entry<UUID, MirrorTopic> mirror : link.mirrors().entrySet()) {
-            if (!mirror.getValue().gaps().isEmpty()) {
-                cleared = cleared.withMirror(mirror.getKey(), mirror.getValue().withGaps(List.of()));
-            }
-        }
-        return done(image.withLink(cleared));
     }
 
     private static Outcome ownedByAnother(TopicInfo topic, Link owner) {

@@ -3,6 +3,7 @@ package io.barnabas.metadata.rules;
 import io.barnabas.metadata.rules.image.DeletedTopics;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
@@ -95,7 +96,10 @@ public final class TruncationRules {
         TopicInfo empty = new TopicInfo(
                 newId, topic.name(), MetadataRules.partitions(image, 0, replicas, index), topic.configs());
         MirrorTopic old = link.mirror(topic.id()).orElseThrow();
-        MirrorTopic mirror = withRemoved(old.withIndex(index).withGaps(List.of()), topic.id(), command.endOffsets());
+        MirrorTopic mirror = withRemoved(
+                old.withIndex(index).withoutGaps(gap -> gap.cause() != MirrorGap.Cause.UNSAVED),
+                topic.id(),
+                command.endOffsets());
         return LinkRules.done(image.withoutTopic(topic)
                 .withTopic(empty)
                 .withLink(link.withoutMirror(topic.id()).withMirror(newId, mirror)));

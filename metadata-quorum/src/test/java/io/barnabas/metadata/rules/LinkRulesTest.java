@@ -11,9 +11,11 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.RemovedRecords;
+import io.barnabas.metadata.rules.image.StoredProblem;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.Truncation;
 import io.barnabas.seeds.Seeds;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +94,34 @@ class LinkRulesTest {
                 .containsExactly(gap(0, 12, 13), gap(1, 10, 35), gap(1, 40, 45), gap(1, 50, 55), gap(1, 60, 65));
         accept(new LinkCommand.ClearMirrorGaps(ref("paris")));
         assertThat(link("paris").mirror(id).orElseThrow().gaps()).isEmpty();
+    }
+
+    @Test
+    void onlyTheirOwnCheckRemovesProblemsBeforeTheFailover() {
+        UUID id = orders().id();
+        StoredProblem conflict = new StoredProblem("TOPICS", "TOPIC_CONFLICT", "x".repeat(9_000), "");
+        LinkCommand store = new LinkCommand.StoreLinkProblems(ref("paris"), "TOPICS", List.of(conflict));
+        LinkCommand diverge =
+                new LinkCommand.RecordMirrorGap(ref("paris"), id, new MirrorGap(1, MirrorGap.Cause.DIVERGED, 4, 5));
+        image = image.withFeatureLevel(8);
+        assertThat(List.of(refusal(store), refusal(diverge))).allMatch(text -> text.contains("level 9"));
+        image = image.withFeatureLevel(9);
+
+        List.of(store, store, diverge).forEach(this::accept);
+        accept(new LinkCommand.StoreLinkProblems(ref("paris"), "USERS", List.of()));
+        accept(new LinkCommand.ResolveMirrorGap(ref("paris"), id, 0, MirrorGap.Cause.DIVERGED));
+        accept(new LinkCommand.ClearMirrorGaps(ref("paris")));
+        assertThat(refusal(new LinkCommand.StoreLinkProblems(
+                        ref("paris"), "USERS", Collections.nCopies(StoredProblem.MOST, conflict))))
+                .contains("at most");
+        accept(new LinkCommand.FailOverLink(ref("paris"), Map.of(), 5));
+        assertThat(link("paris").problems()).containsExactly(conflict);
+        assertThat(conflict.text()).hasSize(4_000);
+        assertThat(link("paris").hasDiverged()).isTrue();
+
+        accept(new LinkCommand.ClearMirrorGaps(ref("paris")));
+        assertThat(link("paris").problems()).isEmpty();
+        assertThat(link("paris").hasDiverged()).isFalse();
     }
 
     private static MirrorGap gap(int partition, long from, long to) {

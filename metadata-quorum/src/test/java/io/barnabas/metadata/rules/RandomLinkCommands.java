@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
+import io.barnabas.metadata.rules.image.StoredProblem;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ final class RandomLinkCommands {
     LinkCommand next(MetadataImage image) {
         Link.Ref link = any(image.links().all()).map(Link::ref).orElseGet(() -> new Link.Ref(id(), 3));
         UUID topic = any(image.topicNames().keySet()).orElseGet(this::id);
-        return switch (random.nextInt(15)) {
+        return switch (random.nextInt(16)) {
             case 0, 1 -> create();
             case 2 -> new LinkCommand.CreateReversingLink(create(), Map.of(topic, new MirrorTopic("t", 0, offsets())));
             case 3 -> new LinkCommand.UpdateLink(link, definition());
@@ -46,11 +47,7 @@ final class RandomLinkCommands {
                         new LinkCommand.RecordMirrorGap(
                                 link,
                                 topic,
-                                new MirrorGap(
-                                        random.nextInt(3),
-                                        MirrorGap.Cause.values()[random.nextInt(2)],
-                                        random.nextInt(50),
-                                        random.nextInt(100)));
+                                new MirrorGap(random.nextInt(3), cause(), random.nextInt(50), random.nextInt(100)));
                     case 1 -> new LinkCommand.ClearMirrorGaps(link);
                     default -> new LinkCommand.ReleaseMirrorTopics(link, List.of(topic));
                 };
@@ -72,6 +69,11 @@ final class RandomLinkCommands {
                         List.of("user:" + random.nextInt(3)),
                         LinkCommand.ItemChanges.ofUsers(
                                 List.of(new MetadataCommand.UserChange("anna", "SCRAM-SHA-256", Optional.of(key())))));
+            case 15 ->
+                random.nextBoolean()
+                        ? new LinkCommand.ResolveMirrorGap(link, topic, random.nextInt(3), cause())
+                        : new LinkCommand.StoreLinkProblems(
+                                link, key(), List.of(new StoredProblem(key(), "GAP", "text", "")));
             default ->
                 new LinkCommand.AddMirrorTopic(
                         link,
@@ -107,6 +109,10 @@ final class RandomLinkCommands {
 
     private List<Long> offsets() {
         return random.longs(random.nextInt(4), -2, 1_000).boxed().toList();
+    }
+
+    private MirrorGap.Cause cause() {
+        return MirrorGap.Cause.values()[random.nextInt(MirrorGap.Cause.values().length)];
     }
 
     private String key() {

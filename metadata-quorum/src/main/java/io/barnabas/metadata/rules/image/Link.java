@@ -19,6 +19,7 @@ import org.pcollections.TreePSet;
  * @param stateSinceMs the time at which the link entered its state, on the proposer's clock
  * @param mirrors the mirror topics by their id in this cluster; after a failover, the topics that were mirrored
  * @param items the keys of the users, ACLs, quotas and groups that the link has brought; it changes and removes no others
+ * @param problems the results of the link's last checks; those of partitions are the {@link MirrorTopic#gaps}
  */
 public record Link(
         @Tag(1) UUID id,
@@ -29,7 +30,8 @@ public record Link(
         @Tag(6) long stateSinceMs,
         @Tag(7) Map<UUID, MirrorTopic> mirrors,
         @Tag(8) LinkCheckpoint checkpoint,
-        @Tag(12) Set<String> items) {
+        @Tag(12) Set<String> items,
+        @Tag(110) List<StoredProblem> problems) {
 
     /** The topic setting that closes a log to all but copied batches. */
     public static final String FOLLOWS = "follows";
@@ -37,6 +39,7 @@ public record Link(
     public Link {
         mirrors = persistent(mirrors);
         items = items instanceof TreePSet<String> ? items : TreePSet.from(items);
+        problems = List.copyOf(problems);
     }
 
     /**
@@ -110,12 +113,19 @@ public record Link(
                 .orElseGet(OptionalLong::empty);
     }
 
+    /** Whether a partition is stored as diverged, which shows that the source has lost state. */
+    public boolean hasDiverged() {
+        return mirrors.values().stream()
+                .flatMap(mirror -> mirror.gaps().stream())
+                .anyMatch(gap -> gap.cause() == MirrorGap.Cause.DIVERGED);
+    }
+
     public Link withDefinition(Definition next, long index) {
-        return new Link(id, name, index, next, state, stateSinceMs, mirrors, checkpoint, items);
+        return new Link(id, name, index, next, state, stateSinceMs, mirrors, checkpoint, items, problems);
     }
 
     public Link withState(State next, long nowMs, long index) {
-        return new Link(id, name, index, definition, next, nowMs, mirrors, checkpoint, items);
+        return new Link(id, name, index, definition, next, nowMs, mirrors, checkpoint, items, problems);
     }
 
     public Link withMirror(UUID topicId, MirrorTopic mirror) {
@@ -127,16 +137,20 @@ public record Link(
     }
 
     public Link withCheckpoint(LinkCheckpoint next) {
-        return new Link(id, name, epoch, definition, state, stateSinceMs, mirrors, next, items);
+        return new Link(id, name, epoch, definition, state, stateSinceMs, mirrors, next, items, problems);
     }
 
     public Link withItems(List<String> claimed, List<String> released) {
         Set<String> next = ((TreePSet<String>) items).minusAll(released).plusAll(claimed);
-        return new Link(id, name, epoch, definition, state, stateSinceMs, mirrors, checkpoint, next);
+        return new Link(id, name, epoch, definition, state, stateSinceMs, mirrors, checkpoint, next, problems);
+    }
+
+    public Link withProblems(List<StoredProblem> next) {
+        return new Link(id, name, epoch, definition, state, stateSinceMs, mirrors, checkpoint, items, next);
     }
 
     private Link withMirrors(Map<UUID, MirrorTopic> next) {
-        return new Link(id, name, epoch, definition, state, stateSinceMs, next, checkpoint, items);
+        return new Link(id, name, epoch, definition, state, stateSinceMs, next, checkpoint, items, problems);
     }
 
     private static PMap<UUID, MirrorTopic> persistent(Map<UUID, MirrorTopic> mirrors) {

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Offsets of a mirror partition of which the source removed records before they were mirrored.
+ * Offsets at which a mirror partition is known to differ from its source.
  *
  * @param to the offset after the last one
  */
@@ -19,14 +19,41 @@ public record MirrorGap(
     /** The number of gaps with one cause that are kept apart in a partition. */
     public static final int MOST = 4;
 
-    /** The way in which the source removed the records. */
+    /** The reason why the logs differ. */
     public enum Cause {
         /** Retention or a client deleted all records of the range. */
         @Tag(1)
         RETENTION,
         /** Compaction may have removed tombstones, so the mirror may have keys that the source has deleted. */
         @Tag(2)
-        COMPACTION
+        COMPACTION,
+        /** The source does not have the records with which the mirror ends. The range is the mirror's last offset. */
+        @Tag(110)
+        DIVERGED,
+        /** The link's user may not read the partition. The range is the offset after the mirror's end. */
+        @Tag(111)
+        DENIED,
+        /** The source has these records, and the mirror begins after them. */
+        @Tag(112)
+        MISSING_START,
+        /** The source begins after these records, and may have lost them. The mirror keeps them. */
+        @Tag(113)
+        KEPT_START,
+        /** This cluster deleted these records beyond its fork offset before a reverse had saved them. */
+        @Tag(114)
+        UNSAVED;
+
+        /** Whether the partition's leader checks for such a gap, so that an operator cannot dismiss it. */
+        public boolean isRechecked() {
+            return this == DIVERGED || this == DENIED || this == MISSING_START;
+        }
+
+        /** The feature that a cluster needs to store such a gap. */
+        public FeatureLevels.Feature feature() {
+            return this == RETENTION || this == COMPACTION
+                    ? FeatureLevels.Feature.LINKS
+                    : FeatureLevels.Feature.HISTORIES;
+        }
     }
 
     /** Whether both have the same partition and cause. */

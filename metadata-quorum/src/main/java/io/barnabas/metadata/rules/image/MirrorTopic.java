@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.codec.Tag;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * The state that a link has for one of its topics. The topic has the same name in both clusters.
@@ -12,7 +13,7 @@ import java.util.OptionalLong;
  * @param index the Raft index at which the link got the topic, or last added partitions to it
  * @param forkOffsets by partition number, the offsets below which both clusters have the same records; {@link #UNKNOWN_FORK}
  *     for a partition that did not report its end. Only links that are failed over or reversed have them.
- * @param gaps the records that the source removed before they were mirrored
+ * @param gaps the offsets at which the topic is known to differ from its source
  * @param removed the records that a reversal has removed, and that are not known to be mirrored back
  */
 public record MirrorTopic(
@@ -41,12 +42,23 @@ public record MirrorTopic(
                 : OptionalLong.empty();
     }
 
+    /** The last gap of a partition with this cause. */
+    public Optional<MirrorGap> gap(int partition, MirrorGap.Cause cause) {
+        return gaps.stream()
+                .filter(gap -> gap.partition() == partition && gap.cause() == cause)
+                .reduce((_, later) -> later);
+    }
+
     public MirrorTopic withForkOffsets(List<Long> next) {
         return new MirrorTopic(sourceTopicId, index, next, gaps, removed);
     }
 
     public MirrorTopic withGaps(List<MirrorGap> next) {
         return new MirrorTopic(sourceTopicId, index, forkOffsets, next, removed);
+    }
+
+    public MirrorTopic withoutGaps(Predicate<MirrorGap> isRemoved) {
+        return withGaps(gaps.stream().filter(isRemoved.negate()).toList());
     }
 
     public MirrorTopic withIndex(long next) {

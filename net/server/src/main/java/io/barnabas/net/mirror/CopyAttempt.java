@@ -286,6 +286,9 @@ final class CopyAttempt {
                         "the record at offset " + offset
                                 + " differs from the copied record: the other cluster has truncated the partition,"
                                 + " or has recreated the topic")));
+        if (!Overlap.provesAgreement(original.byOffset(), copy.hashes(), copy.isCompacted())) {
+            partition.divergence().ifPresent(this::fail);
+        }
         resume();
     }
 

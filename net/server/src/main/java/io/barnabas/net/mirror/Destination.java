@@ -39,6 +39,11 @@ public interface Destination {
     /** Reads the last {@link io.barnabas.net.mirror.rules.Overlap#OFFSETS} offsets. No append is under way. */
     CompletableFuture<Tail> tail();
 
+    /** Whether a divergence is stored, which another process may have found. Called after {@link #tail}. */
+    default boolean hasDiverged() {
+        return false;
+    }
+
     /**
      * Takes note of removed records. The copy passes them only when this returns a future that is already complete; until then it
      * waits for the future, and asks again.

@@ -43,6 +43,7 @@ public final class MirrorPartition {
     private int endEpoch = -1;
 
     private long sourceStart = UNKNOWN;
+    private long deletedBelow;
     private long sourceEnd = UNKNOWN;
     private OptionalLong contactNs = OptionalLong.empty();
     private long copiedOffsets;
@@ -120,6 +121,14 @@ public final class MirrorPartition {
                 copiedBytes,
                 Optional.ofNullable(problem),
                 problemAgeMs);
+    }
+
+    /**
+     * The offset below which the source is known to have deleted its records on purpose, or below which none was copied. A start
+     * offset that rose between two attempts does not count: the source may have restarted without its oldest segments.
+     */
+    public synchronized long deletedBelow() {
+        return deletedBelow;
     }
 
     /** Whether the source's topic of this name has another id than the original, which ends the copying. */
@@ -228,7 +237,10 @@ public final class MirrorPartition {
 
     /** Returns the divergence that an earlier attempt found, unless a later one has verified the copy. */
     synchronized Optional<MirrorProblem> divergence() {
-        return Optional.ofNullable(divergence);
+        return divergence == null && destination.hasDiverged()
+                ? Optional.of(
+                        new MirrorProblem(Kind.DIVERGED, "the other cluster no longer has the last copied record"))
+                : Optional.ofNullable(divergence);
     }
 
     /** Notes the ends of both logs at the start of an attempt; returns the source's epoch of the copy's last batch, if known. */
@@ -256,6 +268,9 @@ public final class MirrorPartition {
             CopyAttempt by, long start, long highWatermark, long atNs, boolean isAtEnd, @Nullable MirrorProblem slow) {
         if (!isCurrent(by)) {
             return;
+        }
+        if (end == 0 || (isVerified && sourceStart != UNKNOWN && start > sourceStart)) {
+            deletedBelow = start;
         }
         isVerified = true;
         divergence = null;

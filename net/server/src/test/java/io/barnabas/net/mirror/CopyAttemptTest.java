@@ -60,7 +60,13 @@ class CopyAttemptTest {
         private CompletableFuture<Void> noted = CompletableFuture.completedFuture(null);
         private CompletableFuture<Void> committed = CompletableFuture.completedFuture(null);
         private boolean isCompacted;
+        private boolean hasDiverged;
         private long end;
+
+        @Override
+        public boolean hasDiverged() {
+            return hasDiverged;
+        }
 
         @Override
         public CompletableFuture<Tail> tail() {
@@ -170,6 +176,35 @@ class CopyAttemptTest {
 
         assertThat(problem()).contains(Kind.DIVERGED);
         assertThat(log.end).isEqualTo(3);
+    }
+
+    @Test
+    void aStoredDivergenceEndsOnlyWhenTheSourceHasTheLastRecordAgain() {
+        log.isCompacted = true;
+        copyThreeRecords();
+        log.hasDiverged = true;
+
+        elect(0, 9);
+        serve(data(9, batch("a", 0), batch("b", 7, 8)));
+        assertThat(problem()).contains(Kind.DIVERGED);
+
+        elect(0, 3);
+        serve(data(3, batch("a", 2)));
+        serve(data(3));
+        assertThat(partition.progress().isVerified()).isTrue();
+    }
+
+    @Test
+    void onlyAStartOffsetThatRisesUnderOneLeaderIsADeletion() {
+        copyThreeRecords();
+        serve(data(3).setLogStartOffset(1));
+
+        elect(3, 3);
+        serve(data(3).setLogStartOffset(3));
+        serve(null);
+
+        assertThat(partition.progress().sourceStart()).isEqualTo(3);
+        assertThat(partition.deletedBelow()).isOne();
     }
 
     @Test

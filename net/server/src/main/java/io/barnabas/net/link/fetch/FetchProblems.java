@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.net.link.report.LinkProblem;
 import io.barnabas.net.link.report.LinkProblem.Kind;
 import io.barnabas.net.link.source.SourceProblems;
+import io.barnabas.net.link.status.rules.GapProblems;
 import io.barnabas.net.mirror.MirrorPartition;
 import io.barnabas.net.mirror.MirrorProblem;
 import java.util.Optional;
@@ -13,11 +14,6 @@ final class FetchProblems {
 
     /** Elections and new topics cause errors for a moment. */
     private static final long GRACE_MS = 3_000;
-
-    private static final String MIRROR_ANEW =
-            "Nothing more is appended to the mirror topic, which may hold the only copy of its records."
-                    + " Save the records that you need, then run 'barnabas topic delete TOPIC' here; the link then"
-                    + " mirrors the topic from the start.";
 
     private FetchProblems() {}
 
@@ -36,12 +32,7 @@ final class FetchProblems {
                 Optional.ofNullable(problem.cause())
                         .map(cause -> SourceProblems.of(link, cause))
                         .orElseGet(() -> SourceProblems.unreachable(link.source()));
-            case NOT_AUTHORIZED ->
-                new LinkProblem(
-                        Kind.AUTHORIZATION,
-                        "The source does not allow the link's user to read the records.",
-                        "At the source, allow that user to read and describe the topic. Mirroring then"
-                                + " resumes automatically.");
+            case NOT_AUTHORIZED -> GapProblems.DENIED;
             case SOURCE_ERROR ->
                 new LinkProblem(
                         Kind.SOURCE_UNREACHABLE,
@@ -59,13 +50,13 @@ final class FetchProblems {
                         text,
                         "The mirror topic keeps its records. If they are not needed, run 'barnabas topic"
                                 + " delete TOPIC' here.");
-            case TOPIC_RECREATED -> new LinkProblem(Kind.TOPIC_RECREATED, text, MIRROR_ANEW);
+            case TOPIC_RECREATED -> new LinkProblem(Kind.TOPIC_RECREATED, text, GapProblems.MIRROR_ANEW);
             case DIVERGED ->
                 new LinkProblem(
                         Kind.DIVERGED,
                         "The partition has diverged from the source, for example after an unclean leader"
                                 + " election: " + reason + ".",
-                        MIRROR_ANEW);
+                        GapProblems.DIVERGED.advice());
             case UNREADABLE ->
                 new LinkProblem(
                         Kind.OTHER,

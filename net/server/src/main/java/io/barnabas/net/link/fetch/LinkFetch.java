@@ -10,6 +10,7 @@ import io.barnabas.net.link.source.SourceClients;
 import io.barnabas.net.mirror.Mirror;
 import io.barnabas.net.mirror.MirrorPartition;
 import io.barnabas.net.mirror.MirrorProblem;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class LinkFetch {
     private final Link link;
     private final Consumer<CompletableFuture<?>> draining;
     private final Mirror mirror;
+    private final StartOffsets starts;
     private final Map<UUID, LocalCopy> copies = new ConcurrentHashMap<>();
     private Set<LinkProblem.Kind> logged = Set.of();
     private volatile boolean isStopped;
@@ -41,6 +43,7 @@ final class LinkFetch {
         this.shared = shared;
         this.link = link;
         this.draining = draining;
+        this.starts = new StartOffsets(link);
         this.mirror = Mirror.start(
                 "link-" + link.name(),
                 new Mirror.Source(
@@ -56,6 +59,7 @@ final class LinkFetch {
 
     /** Fetches the mirror partitions that this node leads now, and no others. */
     void follow(MetadataImage image, Link now) {
+        starts.observe(now);
         boolean hasChanged = copies.values().removeIf(copy -> {
             boolean isOver = !copy.stillLeads() || now.mirror(copy.topicId()).isEmpty();
             if (isOver) {
@@ -86,12 +90,16 @@ final class LinkFetch {
         return true;
     }
 
-    /** Trims the partitions, and logs each kind of problem when it begins. */
-    void maintain() {
+    /** Stores the problems of the partitions, logs each kind when it begins, and trims the partitions. */
+    void maintain(Link now) {
+        List<CopyGaps> all = new ArrayList<>();
         Set<LinkProblem.Kind> kinds = new HashSet<>();
         for (LocalCopy copy : copies.values()) {
             MirrorPartition.Progress progress = copy.partition().progress();
-            copy.trim(progress);
+            CopyGaps.of(shared.broker().quorum(), link.ref(), copy).ifPresent(gaps -> {
+                gaps.recordProblem(progress);
+                all.add(gaps);
+            });
             FetchProblems.of(link, progress)
                     .filter(problem -> kinds.add(problem.kind()) && !logged.contains(problem.kind()))
                     .ifPresent(problem -> LOG.warn(
@@ -105,6 +113,7 @@ final class LinkFetch {
             LOG.info("link {}: the problems of the partitions that this node leads are resolved", link.name());
         }
         logged = kinds;
+        starts.compare(all, !now.hasDiverged() && !kinds.contains(LinkProblem.Kind.DIVERGED));
     }
 
     /** Returns the progress of the partitions. After {@link #stop} that is what was known of the source until then. */
@@ -123,13 +132,14 @@ final class LinkFetch {
         MirrorPartition.Progress progress = copy.partition().progress();
         boolean isMismatch =
                 progress.problem().filter(MirrorProblem::isMismatch).isPresent();
+        boolean isPending = starts.isPending(copy, progress);
         return new PartitionReport(
                 copy.topicId(),
                 copy.replica().partition(),
                 copy.leaderEpoch(),
                 copy.replica().currentHighWatermark().orElse(PartitionReport.UNKNOWN),
-                isMismatch ? PartitionReport.UNKNOWN : progress.sourceEnd(),
-                progress.lagMs(),
+                isMismatch || isPending ? PartitionReport.UNKNOWN : progress.sourceEnd(),
+                isPending ? PartitionReport.UNKNOWN : progress.lagMs(),
                 progress.contactAgeMs(),
                 FetchProblems.of(link, progress)
                         .or(() -> login)

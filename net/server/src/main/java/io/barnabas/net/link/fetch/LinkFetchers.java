@@ -110,7 +110,7 @@ public final class LinkFetchers implements AutoCloseable {
                 LinkFetch fetch = fetches.computeIfAbsent(link.name(), _ -> start(link));
                 fetch.follow(image, link);
                 if (isTick) {
-                    fetch.maintain();
+                    fetch.maintain(link);
                 }
             }
         }

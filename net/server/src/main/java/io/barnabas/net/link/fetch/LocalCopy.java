@@ -68,6 +68,7 @@ final class LocalCopy implements Destination {
 
     private CompletableFuture<?> appends = DONE;
     private CompletableFuture<?> trim = DONE;
+    private CompletableFuture<?> proposal = DONE;
     private boolean isClosed;
 
     LocalCopy(Shared shared, Link link, TopicInfo topic, PartitionReplica replica, int leaderEpoch) {
@@ -120,7 +121,7 @@ final class LocalCopy implements Destination {
                 throw new IOException("the link or the partition's leader has changed");
             }
             hasPassedBarrier = true;
-            LocalTail read = LocalTail.read(replica, compaction().enabled());
+            LocalTail read = LocalTail.read(replica, config().compaction().enabled());
             completeUntilMs = read.tail().end() == 0
                     ? System.currentTimeMillis()
                     : Math.max(completeUntilMs, read.newestTimestampMs());
@@ -138,10 +139,21 @@ final class LocalCopy implements Destination {
                 .filter(now -> now.ref().equals(link));
     }
 
-    private LogConfig.Compaction compaction() {
+    @Override
+    public boolean hasDiverged() {
+        return stored().flatMap(mirror -> mirror.gap(replica.partition(), MirrorGap.Cause.DIVERGED))
+                .isPresent();
+    }
+
+    /** The link's state of the topic; empty when the link has changed or has released the topic. */
+    Optional<MirrorTopic> stored() {
+        return currentLink().flatMap(now -> now.mirror(topicId));
+    }
+
+    LogConfig config() {
         Map<String, String> overrides =
                 broker.quorum().image().topic(topicId).map(TopicInfo::configs).orElse(Map.of());
-        return TopicConfigs.resolve(overrides, broker.nodeSettings().inForce()).compaction();
+        return TopicConfigs.resolve(overrides, broker.nodeSettings().inForce());
     }
 
     /** Stores a gap in the metadata before the copy passes it, since the log will not show it. */
@@ -194,7 +206,7 @@ final class LocalCopy implements Destination {
 
     /** The source keeps a tombstone for {@code delete.retention.ms}, so only a copy that lags by more can miss one. */
     private boolean mayLackTombstones(Link now) {
-        LogConfig.Compaction compaction = compaction();
+        LogConfig.Compaction compaction = config().compaction();
         long lagMs = partition.progress().lagMs();
         if (lagMs == MirrorPartition.UNKNOWN) {
             OptionalLong caughtUpMs = now.caughtUpMs(topicId);
@@ -223,14 +235,20 @@ final class LocalCopy implements Destination {
         return MAX_BATCHES;
     }
 
-    /** Deletes the records that the source has deleted. A trim that fails is repeated by the next call. */
-    void trim(MirrorPartition.Progress progress) {
-        long start = Math.min(progress.sourceStart(), progress.end());
-        if (progress.isVerified()
+    /** Deletes the records below an offset. A trim that fails is repeated by the next call. */
+    synchronized void trim(long start) {
+        if (!isClosed
                 && trim.isDone()
                 && start > replica.offsets().logStartOffset()
                 && !DeletionHold.covers(broker.quorum().image(), topicId)) {
             trim = replica.trimTo(start);
+        }
+    }
+
+    /** Proposes a command, unless the previous one is still under way. */
+    synchronized void propose(LinkCommand command) {
+        if (proposal.isDone()) {
+            proposal = broker.quorum().propose(command);
         }
     }
 

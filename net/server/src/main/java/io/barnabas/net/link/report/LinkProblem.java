@@ -1,6 +1,8 @@
 package io.barnabas.net.link.report;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import io.barnabas.metadata.rules.image.StoredProblem;
+import java.util.stream.Stream;
 
 /**
  * A reason why a link does not mirror something. Equal problems of several partitions are shown once, with a list of the
@@ -10,6 +12,18 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
  * @param advice what to do, with commands in single quotes; may be empty
  */
 public record LinkProblem(Kind kind, String text, String advice) {
+
+    public static LinkProblem of(StoredProblem stored) {
+        Kind kind = Stream.of(Kind.values())
+                .filter(one -> one.name().equals(stored.kind()))
+                .findFirst()
+                .orElse(Kind.OTHER);
+        return new LinkProblem(kind, stored.text(), stored.advice());
+    }
+
+    public StoredProblem stored(String check) {
+        return new StoredProblem(check, kind.name(), text, advice);
+    }
 
     /** The subject of a problem, for programs and as the label of a metric. */
     public enum Kind {

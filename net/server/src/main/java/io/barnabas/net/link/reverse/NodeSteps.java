@@ -11,8 +11,11 @@ import io.barnabas.metadata.rules.TruncationRules;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorGap;
+import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.RemovedRecords;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.config.LostTopic;
@@ -205,6 +208,7 @@ final class NodeSteps implements ReverseSteps {
 
     @Override
     public void truncate(Map<TopicPartition, Found> points) throws IOException {
+        recordUnsaved();
         List<PartitionTruncation> truncations = new ArrayList<>();
         Map<UUID, List<Long>> endOffsets = new HashMap<>();
         boolean storesEnds = image.has(FeatureLevels.Feature.DELETED_TOPICS);
@@ -253,7 +257,35 @@ final class NodeSteps implements ReverseSteps {
 
     @Override
     public void follow() throws IOException {
+        recordUnsaved();
         Waiting.propose(broker, new LinkCommand.FinishReverse(link.ref(), System.currentTimeMillis()));
+    }
+
+    /** Stores which offsets beyond the fork offsets are gone, before a truncation or the link moves the log start offsets. */
+    private void recordUnsaved() throws IOException {
+        for (Map.Entry<UUID, MirrorTopic> mirror : link.mirrors().entrySet()) {
+            TopicInfo topic = image.topic(mirror.getKey()).orElseThrow();
+            // A schedule topic deletes the records that it has delivered.
+            int partitions =
+                    ScheduleTopics.isSchedule(topic) ? 0 : topic.partitions().size();
+            for (int number = 0; number < partitions; number++) {
+                long fork = mirror.getValue().forkOffset(number).orElse(Long.MAX_VALUE);
+                long start = local(topic, number).read(Long.MAX_VALUE).start();
+                MirrorGap gap = new MirrorGap(number, MirrorGap.Cause.UNSAVED, fork, start);
+                if (start > fork && !mirror.getValue().gaps().contains(gap)) {
+                    LOG.warn(
+                            "link {}: offsets {} to {} of {}:{} were deleted before the reverse could save them",
+                            link.name(),
+                            fork,
+                            start - 1,
+                            topic.name(),
+                            number);
+                    if (image.has(gap.cause().feature())) {
+                        Waiting.propose(broker, new LinkCommand.RecordMirrorGap(link.ref(), topic.id(), gap));
+                    }
+                }
+            }
+        }
     }
 
     /** After the first failure no further partition is begun. */

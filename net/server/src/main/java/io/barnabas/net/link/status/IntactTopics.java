@@ -53,7 +53,7 @@ public final class IntactTopics {
     }
 
     /** Returns those of the topics that the source calls intact; none if it does not answer. Never fails. */
-    static CompletableFuture<Set<String>> among(Collection<String> topics, Link link) {
+    public static CompletableFuture<Set<String>> among(Collection<String> topics, Link link) {
         CompletableFuture<Set<String>> first = new CompletableFuture<>();
         var _ = CompletableFuture.allOf(link.source().addresses().stream()
                         .map(address -> CompletableFuture.runAsync(

@@ -68,20 +68,24 @@ public final class LinkSurvey {
     }
 
     CompletableFuture<LinkStatus> status(LinkLayout layout, long nowMs) {
+        return reports(layout.link())
+                .thenApplyAsync(answers -> LinkStatusRule.status(layout, answers, nowMs), Thread::startVirtualThread);
+    }
+
+    /** Returns the reports of the nodes that answer, by node. */
+    public CompletableFuture<Map<Integer, NodeLinkReport>> reports(Link link) {
         Map<Integer, CompletableFuture<Optional<NodeLinkReport>>> asked = new TreeMap<>();
         for (NodeInfo node : broker.quorum().image().nodes().values()) {
             if (!node.fenced()) {
-                asked.put(node.id(), ask(node, layout.link()));
+                asked.put(node.id(), ask(node, link));
             }
         }
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
-                .thenApplyAsync(
-                        _ -> {
-                            Map<Integer, NodeLinkReport> answers = new TreeMap<>();
-                            asked.forEach((node, answer) -> answer.join().ifPresent(one -> answers.put(node, one)));
-                            return LinkStatusRule.status(layout, answers, nowMs);
-                        },
-                        Thread::startVirtualThread);
+                .thenApply(_ -> {
+                    Map<Integer, NodeLinkReport> answers = new TreeMap<>();
+                    asked.forEach((node, answer) -> answer.join().ifPresent(one -> answers.put(node, one)));
+                    return answers;
+                });
     }
 
     private CompletableFuture<Optional<NodeLinkReport>> ask(NodeInfo node, Link link) {

@@ -79,7 +79,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                                 "Create them " + WITH_THEIR_PASSWORDS);
             }
         });
-        ItemPlan plan = ItemPlan.of(source.credentials(), here, owned, untouched);
+        ItemPlan plan = round.plan("users", source.credentials(), here, owned, untouched);
         standby.apply(ItemKind.USER, plan, names -> {
             List<UserChange> changes = new ArrayList<>();
             names.forEach(user -> forEachChange(
@@ -168,7 +168,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
                                         + " remove'; the link then mirrors it again.");
             }
         });
-        ItemPlan plan = ItemPlan.of(source, here, owned, untouched);
+        ItemPlan plan = round.plan("ACLs", source, here, owned, untouched);
         standby.apply(
                 ItemKind.ACL,
                 plan,
@@ -233,7 +233,7 @@ record AccessTasks(Standby standby, Set<String> echoed) {
             entities.put(ItemKind.name(entity), entity);
             here.put(ItemKind.name(entity), limits);
         });
-        ItemPlan plan = ItemPlan.of(source, here, standby.owned(ItemKind.QUOTA), ItemKind.QUOTA.names(echoed));
+        ItemPlan plan = round.plan("quotas", source, here, standby.owned(ItemKind.QUOTA), ItemKind.QUOTA.names(echoed));
         standby.apply(ItemKind.QUOTA, plan, names -> {
             List<QuotaChange> changes = new ArrayList<>();
             names.forEach(name -> forEachChange(

@@ -43,7 +43,7 @@ record GroupSettingsTask(Standby standby, Set<String> echoed, Round round) {
                 here.put(id, values);
             }
         });
-        ItemPlan plan = ItemPlan.of(source, here, owned, untouched);
+        ItemPlan plan = round.plan("group settings", source, here, owned, untouched);
         standby.apply(
                 ItemKind.GROUP_SETTINGS,
                 plan,

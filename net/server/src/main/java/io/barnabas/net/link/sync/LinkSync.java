@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -46,7 +47,7 @@ final class LinkSync {
     /** Longer than the timeout of the client, which says more about the cause. */
     private static final Duration SOURCE_TIMEOUT = SourceClients.TIMEOUT.multipliedBy(2);
 
-    /** The tasks, each with the right on the source cluster that it needs. */
+    /** The tasks, each with the right on the source cluster that it needs. Their names are stored with their problems. */
     private enum Task {
         TOPICS(Subject.TOPICS, "topics", "DESCRIBE"),
         OFFSETS(Subject.GROUPS, "groups", "DESCRIBE"),
@@ -95,6 +96,8 @@ final class LinkSync {
     private final Repeater offsets;
     private final Repeater access;
     private final Map<Task, State> states = new ConcurrentSkipListMap<>();
+    private final Map<Task, KnownProblems> lasting = new ConcurrentHashMap<>();
+    private final Map<Task, DeletionGuard> guards = new ConcurrentHashMap<>();
     private final Object connecting = new Object();
     private @Nullable ClusterReader source;
     private volatile boolean isStopped;
@@ -121,7 +124,7 @@ final class LinkSync {
     private void run(Task task, boolean isRequested, Consumer<Round> work) {
         long begunNs = System.nanoTime();
         try {
-            run(task, begunNs, begin(isRequested), work);
+            run(task, begunNs, begin(task, isRequested), work);
         } catch (RuntimeException e) {
             fail(task, e);
         }
@@ -130,17 +133,17 @@ final class LinkSync {
     private void runAccess(boolean isRequested) {
         long begunNs = System.nanoTime();
         try {
-            Round round = begin(isRequested);
+            Round round = begin(Task.USERS, isRequested);
             SourceUsers.Answer answer = users.read(round, standby.image().clusterId());
             Set<String> echoed = takeOver(answer.brought().orElse(List.of()));
             AccessTasks tasks = new AccessTasks(standby, echoed);
             run(Task.USERS, begunNs, round, own -> tasks.users(own, answer));
-            run(Task.ACLS, begunNs, round.another(), tasks::acls);
-            run(Task.QUOTAS, begunNs, round.another(), tasks::quotas);
+            run(Task.ACLS, begunNs, round.another(guard(Task.ACLS)), tasks::acls);
+            run(Task.QUOTAS, begunNs, round.another(guard(Task.QUOTAS)), tasks::quotas);
             run(
                     Task.GROUP_SETTINGS,
                     begunNs,
-                    round.another(),
+                    round.another(guard(Task.GROUP_SETTINGS)),
                     own -> new GroupSettingsTask(standby, echoed, own).run());
         } catch (RuntimeException e) {
             List.of(Task.USERS, Task.ACLS, Task.QUOTAS, Task.GROUP_SETTINGS).forEach(task -> fail(task, e));
@@ -167,7 +170,15 @@ final class LinkSync {
         return echoed;
     }
 
-    private Round begin(boolean isRequested) {
+    private DeletionGuard guard(Task task) {
+        return guards.computeIfAbsent(task, _ -> new DeletionGuard(standby));
+    }
+
+    private KnownProblems known(Task task) {
+        return lasting.computeIfAbsent(task, _ -> new KnownProblems(standby, task.name()));
+    }
+
+    private Round begin(Task task, boolean isRequested) {
         ClusterReader reader = connect();
         DescribeClusterResult cluster = reader.admin().describeCluster();
         String id = String.valueOf(reader.cluster().get(cluster.clusterId()));
@@ -181,7 +192,8 @@ final class LinkSync {
                         .orElseThrow(() -> new ClusterException("the source has no live broker")),
                 isRequested,
                 new Problems(),
-                new Problems());
+                new Problems(),
+                guard(task));
     }
 
     private ClusterReader connect() {
@@ -197,8 +209,10 @@ final class LinkSync {
     }
 
     private void run(Task task, long begunNs, Round round, Consumer<Round> work) {
+        boolean isComplete = false;
         try {
             work.accept(round);
+            isComplete = round.delays().list().stream().noneMatch(delay -> delay.kind() == Kind.SOURCE_UNREACHABLE);
         } catch (RuntimeException e) {
             if (!(e instanceof ClusterException answer && answer.isCausedBy(UnknownTopicOrPartitionException.class))) {
                 fail(task, e);
@@ -211,11 +225,11 @@ final class LinkSync {
                             "The source's brokers disagree on which topics exist, so the " + task.noun
                                     + " are not up to date.",
                             "Check the source's brokers."));
-            states.getOrDefault(task, State.NEW).problems().forEach(round.problems()::add);
         }
         State before = states.getOrDefault(task, State.NEW);
         boolean isDelayed = !round.delays().isEmpty();
-        List<LinkProblem> problems = new ArrayList<>(round.problems().list());
+        List<LinkProblem> problems =
+                new ArrayList<>(known(task).update(round.problems().list(), isComplete));
         // A delay of one round, as during an election, is not worth a report.
         if (before.isDelayed() || round.isRequested()) {
             problems.addAll(round.delays().list());
@@ -227,7 +241,15 @@ final class LinkSync {
     private void fail(Task task, RuntimeException failure) {
         if (!isStopped) {
             State before = states.getOrDefault(task, State.NEW);
-            update(task, new State(before.succeededNs(), true, List.of(problem(task, failure))));
+            LinkProblem problem = problem(task, failure);
+            boolean isLasting =
+                    problem.kind() == Kind.AUTHORIZATION || problem.kind().isNote();
+            List<LinkProblem> problems =
+                    new ArrayList<>(known(task).update(isLasting ? List.of(problem) : List.of(), false));
+            if (!problems.contains(problem)) {
+                problems.add(problem);
+            }
+            update(task, new State(before.succeededNs(), true, problems));
         }
     }
 

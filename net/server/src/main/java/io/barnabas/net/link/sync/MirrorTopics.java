@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.config.LostTopic;
 import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.link.sync.rules.SourceEvidence;
 import io.barnabas.net.mirror.CopiedTopics;
 import io.barnabas.net.mirror.TopicDestination;
 import io.barnabas.net.mirror.TopicFinding;
@@ -40,12 +41,14 @@ final class MirrorTopics implements TopicDestination {
 
     private final Standby standby;
     private final LinkSelection selection;
+    private final DeletionGuard guard;
     private final Map<String, CommandResult.Refused> refusals = new HashMap<>();
     private List<TopicFinding> findings = List.of();
 
     MirrorTopics(Standby standby, LinkSelection selection) {
         this.standby = standby;
         this.selection = selection;
+        this.guard = new DeletionGuard(standby);
     }
 
     /** Returns the topics that could not be created or grown in the last round. */
@@ -223,8 +226,18 @@ final class MirrorTopics implements TopicDestination {
     @Override
     public List<TopicFinding.SettingLeftOut> change(Map<String, Map<String, Optional<String>>> changes) {
         List<TopicFinding.SettingLeftOut> leftOut = new ArrayList<>();
-        ofMirrors(changes.keySet(), topic -> topic).forEach((name, topic) -> {
+        Map<String, TopicInfo> topics = ofMirrors(changes.keySet(), topic -> topic);
+        Set<String> held = guard.held(topics.values().stream()
+                .filter(topic -> keepsLess(topic.configs(), changes.getOrDefault(topic.name(), Map.of())))
+                .map(TopicInfo::name)
+                .collect(Collectors.toSet()));
+        topics.forEach((name, topic) -> {
             Map<String, Optional<String>> wanted = changes.getOrDefault(name, Map.of());
+            if (held.contains(name)) {
+                wanted.forEach((key, value) ->
+                        leftOut.add(new TopicFinding.SettingLeftOut(name, key, value, DeletionGuard.REASON)));
+                return;
+            }
             Map<String, String> before = topic.configs();
             Map<String, String> after = new HashMap<>(before);
             applyAccepted(wanted, after)
@@ -242,5 +255,14 @@ final class MirrorTopics implements TopicDestination {
             }
         });
         return leftOut;
+    }
+
+    private boolean keepsLess(Map<String, String> before, Map<String, Optional<String>> changes) {
+        Map<String, String> after = new HashMap<>(before);
+        applyAccepted(changes, after);
+        Map<String, String> node = nodeSettings();
+        return SourceEvidence.keepsLess(TopicConfigs.resolve(before, node), TopicConfigs.resolve(after, node))
+                || (TopicConfigs.REMOTE_STORAGE_ENABLE.in(before, node)
+                        && !TopicConfigs.REMOTE_STORAGE_ENABLE.in(after, node));
     }
 }

@@ -74,6 +74,7 @@ final class OffsetTask {
             }
         });
         leaveOutOtherTopics(groups);
+        leaveOutHeldRemovals(groups);
         MirrorEnds ends = ends(groups.values());
         leaveOut(groups.values(), ends.diverged()::contains);
         gate.holdBack(round, readNs, groups, ends);
@@ -163,7 +164,7 @@ final class OffsetTask {
     }
 
     /**
-     * Leaves out the topics that the source has deleted, hidden or created again. Their offsets there are missing or belong to
+     * Leaves out the topics that the source has deleted, hidden, shrunk or created again. Their offsets there are missing or belong to
      * other records. This is checked after the offsets were read, so that it holds for them.
      */
     private void leaveOutOtherTopics(Map<Item, Sides> groups) {
@@ -178,9 +179,12 @@ final class OffsetTask {
                 String clusterId = link.source().clusterId();
                 Origin now = Origin.of(clusterId, round.get(answer).topicId());
                 String follows = requireNonNull(mirrors.get(name)).configs().get(Link.FOLLOWS);
-                if (Origin.parse(clusterId, follows)
-                        .map(now::isAnotherTopicThan)
-                        .orElse(true)) {
+                boolean hasShrunk = round.get(answer).partitions().size()
+                        < requireNonNull(mirrors.get(name)).partitions().size();
+                if (hasShrunk
+                        || Origin.parse(clusterId, follows)
+                                .map(now::isAnotherTopicThan)
+                                .orElse(true)) {
                     others.add(name);
                 }
             } catch (ClusterException e) {
@@ -192,6 +196,16 @@ final class OffsetTask {
             }
         });
         leaveOut(groups.values(), id -> others.contains(id.topic()));
+    }
+
+    private void leaveOutHeldRemovals(Map<Item, Sides> groups) {
+        record Removal(Item group, TopicPartition id) {}
+        Set<Removal> removals = new HashSet<>();
+        groups.forEach((group, sides) -> sides.removable().forEach(id -> removals.add(new Removal(group, id))));
+        for (Removal held : round.guard().held(removals)) {
+            requireNonNull(groups.get(held.group())).here().remove(held.id());
+            round.reportHeld("group offsets", held.group().name());
+        }
     }
 
     private static void leaveOut(Collection<Sides> groups, Predicate<TopicPartition> isLeftOut) {

@@ -14,7 +14,7 @@ final class Problems {
     private static final int MOST_NAMES = 10;
 
     /** A source may have a different problem for each of thousands of topics. */
-    private static final int MOST_PROBLEMS = 20;
+    static final int MOST_PROBLEMS = 20;
 
     private final Map<LinkProblem, SortedSet<String>> names = new LinkedHashMap<>();
 

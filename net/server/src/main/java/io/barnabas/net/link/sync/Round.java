@@ -1,6 +1,11 @@
 package io.barnabas.net.link.sync;
 
 import io.barnabas.net.compare.ClusterReader;
+import io.barnabas.net.link.report.LinkProblem.Kind;
+import io.barnabas.net.link.sync.rules.ItemPlan;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 
@@ -12,7 +17,13 @@ import org.apache.kafka.common.Node;
  * @param problems what lasts until an operator acts
  * @param delays what the next round will probably achieve, as after an election; the round has not succeeded
  */
-record Round(ClusterReader source, Node sourceNode, boolean isRequested, Problems problems, Problems delays) {
+record Round(
+        ClusterReader source,
+        Node sourceNode,
+        boolean isRequested,
+        Problems problems,
+        Problems delays,
+        DeletionGuard guard) {
 
     /** Waits for an answer of the source. */
     <T> T get(KafkaFuture<T> answer) {
@@ -20,7 +31,29 @@ record Round(ClusterReader source, Node sourceNode, boolean isRequested, Problem
     }
 
     /** Returns a round for the next task. */
-    Round another() {
-        return new Round(source, sourceNode, isRequested, new Problems(), new Problems());
+    Round another(DeletionGuard next) {
+        return new Round(source, sourceNode, isRequested, new Problems(), new Problems(), next);
+    }
+
+    /** Reports a change that the guard holds back. A drain waits for it. */
+    void reportHeld(String noun, String name) {
+        (isRequested ? delays : problems)
+                .add(
+                        isRequested ? Kind.OTHER : Kind.NOT_MIRRORED,
+                        "These " + noun + " were deleted or changed at the source, but are kept here ("
+                                + DeletionGuard.REASON + ")",
+                        name,
+                        "Resolve the problems of the partitions, or fail over if the source has lost data.");
+    }
+
+    /** Returns an {@link ItemPlan} without the changes to existing items that the guard holds back. */
+    <V> ItemPlan plan(
+            String noun, Map<String, V> theirs, Map<String, V> here, Set<String> owned, Set<String> untouched) {
+        Set<String> changed = ItemPlan.of(theirs, here, owned, untouched).changed();
+        changed.retainAll(here.keySet());
+        Set<String> kept = new HashSet<>(guard.held(changed));
+        kept.forEach(name -> reportHeld(noun, name));
+        kept.addAll(untouched);
+        return ItemPlan.of(theirs, here, owned, kept);
     }
 }

@@ -29,4 +29,17 @@ public final class Overlap {
                         : !compacted)
                 .min(Long::compare);
     }
+
+    /**
+     * Whether logs without a mismatch are proven to be the same, which ends a divergence. The absence of a mismatch is not
+     * enough: retention or compaction may have removed the records that differed.
+     *
+     * @param copy the hashes of the last records of the copy, also of those below the original's start offset
+     */
+    public static boolean provesAgreement(Map<Long, Long> original, Map<Long, Long> copy, boolean compacted) {
+        return copy.keySet().stream()
+                .max(Long::compare)
+                .map(original::containsKey)
+                .orElse(!compacted);
+    }
 }

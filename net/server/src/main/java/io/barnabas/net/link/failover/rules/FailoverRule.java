@@ -61,7 +61,7 @@ public record FailoverRule(
                 + " mirrored independently.");
         problems(false).forEach(losses::add);
         if (before.state() == LinkStatus.State.PAUSED) {
-            losses.add("It is unknown whether there are topics that the link could not mirror.");
+            losses.add("The link is paused, so it may not know all topics that it has not mirrored.");
         }
         losses.addAll(otherSubjects());
         return new FailoverReport(
@@ -173,7 +173,7 @@ public record FailoverRule(
                 .sum();
     }
 
-    private static String missingRecords(List<Partition> rows) {
+    private String missingRecords(List<Partition> rows) {
         if (rows.isEmpty()) {
             return "The link has no mirror topics, so none of the source's records are here.";
         }
@@ -195,6 +195,11 @@ public record FailoverRule(
         }
         if (!unknown.isEmpty()) {
             sentences.add("The number of missing records is unknown for " + Words.some(unknown) + ".");
+        }
+        if (sentences.isEmpty()
+                && before.problems().stream()
+                        .anyMatch(problem -> !problem.kind().isNote() && !IN_FIGURES.contains(problem.kind()))) {
+            return "The mirror topics have reached the last known end offsets of the source, but the link has the problems below.";
         }
         return sentences.isEmpty()
                 ? "All records that the source was known to have are here, but the source may have"

@@ -87,6 +87,7 @@ public final class LinkStatusRule {
     }
 
     private LinkStatus status() {
+        link.problems().forEach(stored -> problems.put(LinkProblem.of(stored), new ArrayList<>()));
         if (state != State.FAILED_OVER) {
             syncs.forEach(sync -> sync.problems().forEach(problem -> problems.put(problem, new ArrayList<>())));
         }
@@ -112,12 +113,17 @@ public final class LinkStatusRule {
                 problems.entrySet().stream()
                         .sorted(Comparator.comparing(entry -> entry.getKey().kind()))
                         .map(entry -> new LinkStatus.Problem(
-                                entry.getKey().kind(),
-                                entry.getKey().text(),
-                                entry.getKey().advice(),
-                                entry.getValue()))
+                                entry.getKey().kind(), entry.getKey().text(), advice(entry.getKey()), entry.getValue()))
                         .toList(),
                 topics);
+    }
+
+    /** Advice for a standby, such as to delete a mirror topic, would destroy records after a failover. */
+    private String advice(LinkProblem problem) {
+        return state == State.FAILED_OVER
+                ? "This was found before the failover; 'barnabas link clear-gaps " + link.name()
+                        + "' removes this message."
+                : problem.advice();
     }
 
     private Condition condition(@Nullable Long lagMs, Map<String, @Nullable Long> ages) {
@@ -139,7 +145,7 @@ public final class LinkStatusRule {
     private LinkStatus.Topic topic(LinkLayout.Topic topic) {
         link.mirror(topic.id())
                 .map(mirror -> GapProblems.of(link.name(), topic.name(), mirror.gaps()))
-                .ifPresent(gaps -> gaps.forEach(gap -> problems.put(gap, new ArrayList<>())));
+                .ifPresent(gaps -> gaps.forEach((problem, stopped) -> addStored(topic, problem, stopped)));
         List<LinkStatus.Partition> partitions = IntStream.range(0, topic.partitions())
                 .mapToObj(number -> partition(topic, number))
                 .toList();
@@ -148,6 +154,21 @@ public final class LinkStatusRule {
                 total(partitions, LinkStatus.Partition::lagMs, Math::max),
                 total(partitions, LinkStatus.Partition::recordsBehind, Long::sum),
                 partitions);
+    }
+
+    /** Leaves out the partitions whose leaders report the same kind of problem, with more detail. */
+    private void addStored(LinkLayout.Topic topic, LinkProblem problem, List<Integer> stopped) {
+        if (stopped.isEmpty()) {
+            problems.put(problem, new ArrayList<>());
+        }
+        for (int number : stopped) {
+            Led led = leaders.get(new Key(topic.id(), number));
+            LinkProblem reported =
+                    led == null || !isMirroring() ? null : led.report().problem();
+            if (reported == null || reported.kind() != problem.kind()) {
+                problems.computeIfAbsent(problem, _ -> new ArrayList<>()).add(topic.name() + ":" + number);
+            }
+        }
     }
 
     private LinkStatus.Partition partition(LinkLayout.Topic topic, int number) {

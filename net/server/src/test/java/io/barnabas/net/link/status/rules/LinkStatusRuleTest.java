@@ -1,6 +1,7 @@
 package io.barnabas.net.link.status.rules;
 
 import static io.barnabas.net.link.report.PartitionReport.UNKNOWN;
+import static io.barnabas.net.link.sync.rules.SourceEvidence.agreedWithinMs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.Link;
@@ -77,7 +78,8 @@ class LinkStatusRuleTest {
                         NOW,
                         partitions == 0 ? Map.of() : Map.of(ORDERS, new MirrorTopic("", grownAt, forks)),
                         checkpoint,
-                        Set.of()),
+                        Set.of(),
+                        List.of()),
                 partitions == 0 ? List.of() : List.of(new LinkLayout.Topic("orders", ORDERS, partitions)),
                 grownAt,
                 60_000);
@@ -228,5 +230,21 @@ class LinkStatusRuleTest {
         assertThat(ended.topics().getFirst().partitions())
                 .extracting(LinkStatus.Partition::forkOffset)
                 .containsExactly(90L, null);
+    }
+
+    @Test
+    void deletionsNeedEveryPartitionToAgreeWithTheSource() {
+        LinkLayout link = link(State.ACTIVE, 2, NONE);
+        PartitionReport first = report(0, 9, 9, 100);
+        PartitionReport diverged = new PartitionReport(ORDERS, 1, 4, 9, UNKNOWN, 5, 5, GapProblems.DIVERGED);
+
+        assertThat(agreedWithinMs(link, List.of(first, report(1, 9, 9, 700)))).hasValue(700);
+        assertThat(agreedWithinMs(link, List.of(first, report(1, 0, UNKNOWN, UNKNOWN))))
+                .hasValue(100);
+        assertThat(agreedWithinMs(link, List.of(first, report(1, 9, UNKNOWN, UNKNOWN))))
+                .isEmpty();
+        assertThat(agreedWithinMs(link, List.of(first, diverged, report(1, 9, 9, 1))))
+                .isEmpty();
+        assertThat(agreedWithinMs(link, List.of(first))).isEmpty();
     }
 }

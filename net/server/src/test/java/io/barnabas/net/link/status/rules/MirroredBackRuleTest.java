@@ -51,7 +51,16 @@ class MirroredBackRuleTest {
         Link.Definition definition =
                 new Link.Definition(new LinkSource("c", List.of(), Map.of()), List.of(), Optional.empty());
         Link link = new Link(
-                ID, "dr", 0, definition, Link.State.ACTIVE, 0, Map.of(ID, mirror), LinkCheckpoint.NONE, Set.of());
+                ID,
+                "dr",
+                0,
+                definition,
+                Link.State.ACTIVE,
+                0,
+                Map.of(ID, mirror),
+                LinkCheckpoint.NONE,
+                Set.of(),
+                List.of());
         LinkStatus.Partition partition = new LinkStatus.Partition(0, 1, end, sourceEnd, lagMs, null, null, null);
         LinkStatus status = new LinkStatus(
                 "dr",

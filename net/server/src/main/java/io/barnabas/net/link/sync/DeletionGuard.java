@@ -1,0 +1,62 @@
+package io.barnabas.net.link.sync;
+
+import io.barnabas.net.link.report.PartitionReport;
+import io.barnabas.net.link.status.LinkSurvey;
+import io.barnabas.net.link.status.rules.LinkLayout;
+import io.barnabas.net.link.sync.rules.SourceEvidence;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+
+/**
+ * Holds back the changes of one task that delete or overwrite something here, until all mirror partitions have agreed with
+ * the source at a later time than the change was read; see {@link SourceEvidence}. For one thread.
+ */
+final class DeletionGuard {
+
+    static final String REASON = "a mirror partition has diverged or cannot be compared, so the source may be damaged";
+
+    /** The time for which a round waits for the next fetches. */
+    private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final Standby standby;
+
+    /** The changes that are held back, with the time at which each was first read. */
+    private final Map<Object, Long> sinceNs = new HashMap<>();
+
+    DeletionGuard(Standby standby) {
+        this.standby = standby;
+    }
+
+    /** Returns those of the changes that must wait. They are all such changes that the task has just read from the source. */
+    <T> Set<T> held(Set<T> changes) {
+        long readNs = System.nanoTime();
+        sinceNs.keySet().retainAll(changes);
+        boolean hasNew = sinceNs.size() < changes.size();
+        changes.forEach(change -> sinceNs.putIfAbsent(change, readNs));
+        while (!sinceNs.isEmpty() && !standby.link().hasDiverged()) {
+            release();
+            if (sinceNs.isEmpty() || !hasNew || System.nanoTime() - readNs > WAIT_NS) {
+                break;
+            }
+            LockSupport.parkNanos(POLL_NS);
+        }
+        return changes.stream().filter(sinceNs::containsKey).collect(Collectors.toSet());
+    }
+
+    private void release() {
+        long askedNs = System.nanoTime();
+        List<PartitionReport> reports =
+                Standby.await(new LinkSurvey(standby.broker()).reports(standby.link())).values().stream()
+                        .flatMap(node -> node.partitions().stream())
+                        .toList();
+        SourceEvidence.agreedWithinMs(LinkLayout.of(standby.image(), standby.link(), Long.MAX_VALUE), reports)
+                .ifPresent(ms -> sinceNs.values().removeIf(ns -> askedNs - ns >= TimeUnit.MILLISECONDS.toNanos(ms)));
+    }
+}
