@@ -3,6 +3,7 @@ package io.barnabas.metadata;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.History;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ public final class ProducerIds {
     public CompletableFuture<Long> next() {
         CompletableFuture<Void> reserving;
         synchronized (this) {
-            if (next < end) {
+            if (hasId()) {
                 return CompletableFuture.completedFuture(next++);
             }
             reserving = reserve();
@@ -41,10 +42,19 @@ public final class ProducerIds {
 
     /** Returns an id if one is reserved; if not, begins to reserve more. */
     public synchronized OptionalLong poll() {
-        if (next == end) {
+        if (!hasId()) {
             reserve();
         }
-        return next < end ? OptionalLong.of(next++) : OptionalLong.empty();
+        return hasId() ? OptionalLong.of(next++) : OptionalLong.empty();
+    }
+
+    /** Whether an id belongs to the cluster's present history. */
+    public boolean isCurrent(long id) {
+        return History.hasReserved(quorum.image(), id);
+    }
+
+    private boolean hasId() {
+        return next < end && isCurrent(next);
     }
 
     private CompletableFuture<Void> reserve() {

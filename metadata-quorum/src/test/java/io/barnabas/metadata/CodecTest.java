@@ -101,7 +101,8 @@ class CodecTest {
                 Optional.empty(),
                 0,
                 List.of(),
-                List.of()));
+                List.of(),
+                Optional.empty()));
         MetadataImage decoded = ImageCodec.decode(old);
         assertThat(decoded.nodes()).isEqualTo(image.nodes());
         assertThat(decoded.coordinators())

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.Continuation;
+import io.barnabas.metadata.rules.HistoryCause;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.MembersChange;
@@ -30,6 +31,7 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Coordinator;
 import io.barnabas.metadata.rules.image.CoordinatorPlacement;
 import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.History;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
 import io.barnabas.metadata.rules.image.LinkSource;
@@ -309,6 +311,15 @@ class GoldenMetadataTest {
                 .withRemoved(Optional.of(new RemovedRecords(List.of(ID), List.of(0L, 9L))));
         commands.put(
                 "CreateReversingLink.Removed", new LinkCommand.CreateReversingLink(CREATE_LINK, Map.of(ID, emptied)));
+        for (HistoryCause cause : List.of(
+                new HistoryCause.QuorumRecovery(1),
+                new HistoryCause.Restore(),
+                new HistoryCause.Failover(new LinkCommand.FailOverLink(LINK.ref(), Map.of(), 9)),
+                new HistoryCause.Reverse(new LinkCommand.CreateReversingLink(CREATE_LINK, Map.of())),
+                new HistoryCause.NewLink(CREATE_LINK))) {
+            commands.put(
+                    "BeginHistory." + cause.getClass().getSimpleName(), new MetadataCommand.BeginHistory(-7, cause));
+        }
         commands.put("InitCluster.AtLevel", new MetadataCommand.InitClusterAtLevel("cluster", 2));
         commands.put(
                 "RecoverPartition.CanHaveFailed", new MetadataCommand.RecoverPartition(ID, 1, 2, Map.of(3, 7L), true));
@@ -440,6 +451,9 @@ class GoldenMetadataTest {
                 "Image.BalanceState", balanced, ImageCodec.encode(balanced), ImageCodec::decode));
         MetadataImage grown = image().withFeatureLevel(7).withHighestRetiredNodeId(4);
         samples.add(new GoldenBytes.Sample("Image.RetiredNodeId", grown, ImageCodec.encode(grown), ImageCodec::decode));
+        MetadataImage continued = image().withFeatureLevel(9).withHistory(new History(5, 6));
+        samples.add(
+                new GoldenBytes.Sample("Image.History", continued, ImageCodec.encode(continued), ImageCodec::decode));
         MetadataImage linked = image().withFeatureLevel(8).withLink(LINK);
         samples.add(new GoldenBytes.Sample("Image.Link", linked, ImageCodec.encode(linked), ImageCodec::decode));
         MetadataImage truncated = image().withFeatureLevel(8)

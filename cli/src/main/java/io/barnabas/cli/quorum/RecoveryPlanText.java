@@ -2,6 +2,7 @@ package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.shared.Controls;
 import io.barnabas.cli.shared.Counts;
+import io.barnabas.net.client.HistoryNotes;
 import io.barnabas.net.node.recovery.QuorumRecovery;
 import io.barnabas.net.node.recovery.RecoveryPlan;
 import java.util.ArrayList;
@@ -72,10 +73,9 @@ final class RecoveryPlanText {
         }
         if (partitions.minority().contains("_schemas:0")
                 || partitions.withoutReplica().contains("_schemas:0")) {
-            lines.add("  schemas, whose ids will be reused for new schemas: import the lost schemas before"
-                    + " any others are registered");
+            lines.add("  schemas: records that use them cannot be decoded until you import them with their ids");
         }
-
+        lines.add(HistoryNotes.ACCESS);
         if (!nodes.shutOut().isEmpty()) {
             lines.add("Permanently excluded, with all their data (if one of these nodes can still be"
                     + " started, start it instead):");

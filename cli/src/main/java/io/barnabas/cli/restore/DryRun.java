@@ -81,6 +81,7 @@ record DryRun(Plan plan, Request request, Optional<Target> target, Notes notes) 
         plan.cluster()
                 .map(backup -> new RestoredSettings(backup, cluster, notes, true))
                 .ifPresent(settings -> {
+                    check(settings::beginHistory);
                     check(() -> settings.storageUrl(plan.root()));
                     check(settings::settings);
                     check(settings::users);

@@ -30,6 +30,7 @@ final class Restoration {
         Optional<RestoredSettings> cluster =
                 plan.cluster().map(backup -> new RestoredSettings(backup, target, notes, false));
         cluster.ifPresent(settings -> {
+            settings.beginHistory();
             settings.storageUrl(plan.root());
             settings.settings();
         });

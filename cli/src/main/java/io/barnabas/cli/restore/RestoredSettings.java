@@ -1,14 +1,20 @@
 package io.barnabas.cli.restore;
 
+import io.barnabas.cli.link.LinkClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Program;
+import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.net.Causes;
 import io.barnabas.net.backup.MetadataBackup;
 import io.barnabas.net.backup.rules.BackupEntry;
+import io.barnabas.net.client.HistoryNotes;
 import io.barnabas.net.client.KafkaConnection;
+import io.barnabas.net.client.NodeRelease;
 import io.barnabas.net.client.StoredScramKeys;
 import io.barnabas.net.config.DynamicKeys;
+import io.barnabas.net.link.message.LinkRequest;
+import io.barnabas.net.link.message.LinkView;
 import io.barnabas.net.storage.StorageUrl;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.AlterClientQuotasOptions;
+import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -61,6 +68,21 @@ final class RestoredSettings {
         this.backup = backup;
         this.target = target;
         this.notes = notes;
+    }
+
+    /** Keeps the target from giving out ids that the old cluster has used. */
+    void beginHistory() {
+        FinalizedVersionRange levels = target.ask(
+                        admin -> admin.describeFeatures().featureMetadata())
+                .finalizedFeatures()
+                .get(NodeRelease.LEVELS);
+        int level = levels == null ? 0 : levels.maxVersionLevel();
+        if (level >= HistoryNotes.LEVEL && !validateOnly) {
+            LinkClient client = new LinkClient(target.cluster(), target.admin());
+            LinkRequest request = LinkRequest.of(LinkRequest.Action.BEGIN_RESTORE, "");
+            target.retries().call(() -> client.ask(request, LinkView.All.class, ProgressWait.USUAL));
+        }
+        HistoryNotes.at(level).forEach(notes::add);
     }
 
     /** Gives a cluster without a store the one of the backup, where it takes a directory of its own. */

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.Run;
+import io.barnabas.net.client.HistoryNotes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -74,6 +75,42 @@ class FailoverTest {
             SOURCE.start();
             STANDBY.start();
         }
+    }
+
+    @Test
+    void aRunningTransactionalProducerOfTheStandbyGetsTheIdsOfEachHistory() throws Exception {
+        SOURCE.create("mirrored", 1);
+        STANDBY.create("own", 1);
+        TopicPartition own = new TopicPartition("own", 0);
+        Map<String, Object> settings = Map.of("bootstrap.servers", STANDBY.bootstrap(), "transactional.id", "own");
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            for (String line : List.of(
+                    "link create ids --topic mirrored --from " + SOURCE.bootstrap(), "link failover ids --yes")) {
+                long before = producerId("own");
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("own", "across")).get();
+                STANDBY.succeed(line);
+                producer.commitTransaction();
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("own", "after")).get();
+                producer.commitTransaction();
+
+                assertThat(Math.abs(producerId("own") - before))
+                        .as("not from a reserved block")
+                        .isGreaterThan(100_000);
+            }
+        }
+        until(() -> STANDBY.read(own).size() == 4);
+        assertThat(STANDBY.succeed("link failover ids")).contains(HistoryNotes.ACCESS);
+    }
+
+    private static long producerId(String transactionalId) throws Exception {
+        return STANDBY.admin()
+                .describeTransactions(List.of(transactionalId))
+                .description(transactionalId)
+                .get()
+                .producerId();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.client.HistoryNotes;
 import io.barnabas.net.client.KafkaConnection;
 import io.barnabas.net.client.StoredScramKeys;
 import java.io.IOException;
@@ -153,7 +154,8 @@ class ClusterRestoreTest {
                 assertThat(anna.listTopics().names().get()).containsExactly("orders");
                 assertThat(ben.listTopics().names().get()).isEmpty();
             }
-            assertThat(register(fresh, "third", "int")).contains("\"id\":3");
+            assertThat(register(fresh, "third", "int")).containsPattern("\"id\":\\d{4}");
+            assertThat(again.err()).contains(HistoryNotes.ACCESS);
             fresh.write(PAID, System.currentTimeMillis(), "later");
             fresh.awaitUploaded(PAID);
             assertThat(fresh.restore(store).err())

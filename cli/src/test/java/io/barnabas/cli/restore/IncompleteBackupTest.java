@@ -157,7 +157,8 @@ class IncompleteBackupTest {
         assertThat(fresh.read(OUT)).hasSize(1);
         assertThat(fresh.positions("copier")).containsEntry(IN, new OffsetAndMetadata(1, "mine ü"));
         assertThat(fresh.positions("newcomer")).containsEntry(IN, new OffsetAndMetadata(0, ""));
-        assertThat(register(fresh, "other-value", "long")).contains("\"id\":8");
+        assertThat(register(fresh, "other-value", "long")).containsPattern("\"id\":\\d{4}");
+        assertThat(run.err()).contains("skips all ids up to id 7");
 
         Run again = fresh.restore(source, "--dry-run");
         assertThat(again.exit()).isOne();

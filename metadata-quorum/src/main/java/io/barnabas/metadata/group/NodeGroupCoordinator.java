@@ -283,7 +283,8 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private void load(Shard shard) {
         shards.put(shard.number(), shard);
         GroupMachine groups = new GroupMachine(config.settings(), records, UUID::randomUUID);
-        TransactionMachine transactions = new TransactionMachine(config.transactions(), producerIds::poll);
+        TransactionMachine transactions =
+                new TransactionMachine(config.transactions(), producerIds::poll, producerIds::isCurrent);
         Thread.ofVirtual().name("group-shard-" + shard.number()).start(() -> {
             try {
                 records.scan(shard.number(), groups::replay);

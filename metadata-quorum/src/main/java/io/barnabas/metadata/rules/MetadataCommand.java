@@ -347,6 +347,14 @@ public sealed interface MetadataCommand {
             @Tag(6) boolean isRepaired)
             implements MetadataCommand {}
 
+    /**
+     * Begins a new history, with the precautions of {@link StateKind}. Needs {@link FeatureLevels.Feature#HISTORIES}.
+     *
+     * @param seed random, drawn by the proposer
+     */
+    @Tag(120)
+    record BeginHistory(@Tag(1) long seed, @Tag(2) HistoryCause cause) implements MetadataCommand {}
+
     /** A command that needs {@link FeatureLevels.Feature#BALANCING}. */
     sealed interface Balancing extends MetadataCommand {}
 

@@ -79,6 +79,7 @@ public final class MetadataRules {
                 DelegationTokenRules.removeExpired(image, remove.nowMs());
             case MetadataCommand.ChangeQuotas change -> changeQuotas(image, change);
             case MetadataCommand.Balancing balancing -> BalanceRules.apply(image, balancing, index);
+            case MetadataCommand.BeginHistory begin -> HistoryRules.apply(image, begin, index);
             case LinkCommand link -> LinkRules.apply(image, link, index);
         };
         return switch (outcome) {

@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules;
 
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.RecoveryState;
 
 /**
  * Gives ids to new nodes. An id is never given twice, and is above that of every node which is or was registered: a removed
@@ -18,6 +19,9 @@ final class NodeIdRules {
      */
     private static final int HIGHEST_UNRECORDED_ID = 1_000;
 
+    /** More nodes than can have joined in a history that is lost. */
+    private static final int SKIPPED_IDS = 100;
+
     private NodeIdRules() {}
 
     static Outcome reserve(MetadataImage image, MetadataCommand.ReserveNodeId reserve) {
@@ -25,13 +29,7 @@ final class NodeIdRules {
             return new Outcome.Refused(
                     Refusal.INVALID_REQUEST, "the cluster's feature level does not support assigning node ids");
         }
-        int highest = Math.max(image.highestRetiredNodeId(), reserve.above());
-        if (!image.nodes().isEmpty()) {
-            highest = Math.max(highest, image.nodes().lastKey());
-        }
-        if (!image.balance().isSelfManaged()) {
-            highest = Math.max(highest, HIGHEST_UNRECORDED_ID);
-        }
+        int highest = Math.max(highestUsed(image), reserve.above());
         if (highest >= MAX_ID) {
             return new Outcome.Refused(
                     Refusal.INVALID_REQUEST,
@@ -46,5 +44,18 @@ final class NodeIdRules {
         return image.has(FeatureLevels.Feature.NODE_IDS)
                 ? image.withHighestRetiredNodeId(Math.max(image.highestRetiredNodeId(), id))
                 : image;
+    }
+
+    /** Retires the ids that the lost voters may have given. */
+    static MetadataImage skip(MetadataImage image) {
+        int highest = RecoveryState.of(image).shutOut().keySet().stream().reduce(highestUsed(image), Math::max);
+        return retire(image, Math.min(highest, MAX_ID - SKIPPED_IDS) + SKIPPED_IDS);
+    }
+
+    private static int highestUsed(MetadataImage image) {
+        int highest = Math.max(
+                image.highestRetiredNodeId(),
+                image.nodes().isEmpty() ? 0 : image.nodes().lastKey());
+        return image.balance().isSelfManaged() ? highest : Math.max(highest, HIGHEST_UNRECORDED_ID);
     }
 }

@@ -1,17 +1,13 @@
 package io.barnabas.metadata.rules;
 
-import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -19,7 +15,7 @@ import java.util.UUID;
  * Makes the image with which a cluster goes on after a majority of its voters is lost.
  *
  * <p>The lost voters may have decided more than any survivor knows, and replicas and clients may have seen the results. So
- * every counter skips further than they can have counted, and no number gets a second meaning.
+ * a new history begins, with the precautions of {@link StateKind}.
  */
 public final class QuorumRecoveryRules {
 
@@ -27,12 +23,6 @@ public final class QuorumRecoveryRules {
     public static final long SKIPPED_INDEXES = 10_000_000_000L;
 
     public static final long SKIPPED_TERMS = 1_000_000;
-
-    /** A partition would take the batches of a new producer for duplicates of an old one with the same id. */
-    static final long SKIPPED_PRODUCER_IDS = 1_000_000_000;
-
-    /** Clients ignore a leader whose epoch is below one that they have seen. */
-    static final int SKIPPED_LEADER_EPOCHS = 10_000;
 
     /** The state of a partition after the loss. */
     public enum Fate {
@@ -64,9 +54,15 @@ public final class QuorumRecoveryRules {
      * @param survivors the Raft addresses of the nodes that go on, this one included
      * @param shutOut those of all other nodes
      * @param index the Raft index of the new image
+     * @param seed random
      */
     public static MetadataImage recover(
-            MetadataImage image, int self, Map<Integer, String> survivors, Map<Integer, String> shutOut, long index) {
+            MetadataImage image,
+            int self,
+            Map<Integer, String> survivors,
+            Map<Integer, String> shutOut,
+            long index,
+            long seed) {
         RecoveryState earlier = RecoveryState.of(image);
         Map<Integer, String> allShutOut = new HashMap<>(earlier.shutOut());
         allShutOut.keySet().removeAll(survivors.keySet());
@@ -77,7 +73,6 @@ public final class QuorumRecoveryRules {
 
         MetadataImage next = image.withFeatureLevel(
                         Math.max(image.featureLevel(), FeatureLevels.Feature.HISTORIES.level()))
-                .withNextProducerId(image.nextProducerId() + SKIPPED_PRODUCER_IDS)
                 .withConfigs(
                         RecoveryState.RESOURCE,
                         RecoveryState.begun(
@@ -87,15 +82,8 @@ public final class QuorumRecoveryRules {
                                         allShutOut,
                                         factors)
                                 .values());
-        for (NodeInfo node : image.nodes().values()) {
-            next = imageOf(MetadataRules.apply(next, new MetadataCommand.FenceNode(node.id(), node.epoch()), index));
-        }
-        for (TopicInfo topic : image.topics().values()) {
-            for (PartitionInfo partition : topic.partitions()) {
-                next = next.withPartition(topic.id(), skipped(partition, self, index));
-            }
-        }
-        return DeletionHold.untilConfirmed(next).withIndex(index);
+        return imageOf(MetadataRules.apply(
+                next, new MetadataCommand.BeginHistory(seed, new HistoryCause.QuorumRecovery(self)), index));
     }
 
     /** Returns the replication factor of each topic, or the one that it was about to get. */
@@ -108,22 +96,6 @@ public final class QuorumRecoveryRules {
         }
         factors.putAll(image.balance().replicationFactors());
         return factors;
-    }
-
-    /** Returns a partition whose members and next leader are newer than all that its replicas can have stored. */
-    private static PartitionInfo skipped(PartitionInfo partition, int self, long index) {
-        int epoch = partition.leaderEpoch() + SKIPPED_LEADER_EPOCHS;
-
-        return new PartitionInfo(
-                partition.partition(),
-                partition.replicas(),
-                PartitionInfo.NO_LEADER,
-                epoch,
-                partition.members().inGeneration(index),
-                partition.reassignment(),
-                Optional.of(new PartitionInfo.Recovery(self, epoch, List.of())),
-                partition.tiered(),
-                partition.truncations());
     }
 
     private static MetadataImage imageOf(Outcome outcome) {

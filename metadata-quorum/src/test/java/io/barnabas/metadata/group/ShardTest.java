@@ -205,7 +205,7 @@ class ShardTest {
     private void load() {
         shard.loaded(
                 new GroupMachine(() -> GroupSettings.DEFAULT, empty, () -> new UUID(1, 1)),
-                new TransactionMachine(TransactionSettings.DEFAULT, () -> OptionalLong.of(5)),
+                new TransactionMachine(TransactionSettings.DEFAULT, () -> OptionalLong.of(5), _ -> true),
                 moment);
     }
 

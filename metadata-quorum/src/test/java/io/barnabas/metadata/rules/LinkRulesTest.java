@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.History;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkCheckpoint;
 import io.barnabas.metadata.rules.image.LinkSource;
@@ -15,6 +16,7 @@ import io.barnabas.metadata.rules.image.StoredProblem;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.Truncation;
 import io.barnabas.seeds.Seeds;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +48,67 @@ class LinkRulesTest {
                 .contains("mirrors cluster there, not cluster third");
         image = image.withFeatureLevel(7);
         assertThat(refusal(create("rome", "there"))).contains("level 7", "barnabas upgrade finish");
+    }
+
+    @Test
+    void aFailoverAndItsHistoryTakeEffectTogetherAndOutlastTheLink() {
+        accept(new MetadataCommand.AllocateProducerIds(1, 10));
+        MetadataCommand failOver =
+                HistoryRules.complete(image, new LinkCommand.FailOverLink(ref("paris"), Map.of(), 5), 1);
+        List<?> partitions = orders().partitions();
+
+        accept(failOver);
+
+        assertThat(link("paris").ownsTopics()).isFalse();
+        assertThat(History.hasReserved(image, 3)).isFalse();
+        assertThat(image.isLive(1)).isTrue();
+        assertThat(orders().partitions()).isEqualTo(partitions);
+        assertThat(refusal(failOver)).contains("concurrently");
+        long registry = History.ofRegistry(image);
+        accept(new LinkCommand.DeleteLink(ref("paris")));
+        accept(HistoryRules.complete(image, reversing("back"), 2));
+        assertThat(History.ofRegistry(image)).isNotZero().isEqualTo(registry);
+    }
+
+    @Test
+    void atLevel8TheLinkStandsForTheHistoryOfTheRegistry() {
+        image = image.withFeatureLevel(8);
+        assertThat(refusal(new MetadataCommand.BeginHistory(1, new HistoryCause.Restore())))
+                .contains("feature level");
+        assertThat(History.ofRegistry(image)).isZero();
+
+        accept(HistoryRules.complete(image, new LinkCommand.FailOverLink(ref("paris"), Map.of(), 5), 1));
+        accept(new LinkCommand.ForgetForkOffsets(ref("paris")));
+
+        assertThat(image.history()).isEqualTo(History.FIRST);
+        assertThat(History.ofRegistry(image)).isNotZero();
+    }
+
+    @Test
+    void noTwoHistoriesOfATreeShareAProducerId() throws Exception {
+        MetadataCommand allocate = new MetadataCommand.AllocateProducerIds(1, 1_000);
+        accept(allocate);
+        MetadataImage root = image;
+        Seeds.run("histories", 10, random -> {
+            List<MetadataImage> tree = new ArrayList<>(List.of(root));
+            while (tree.size() < 30) {
+                image = tree.get(random.nextInt(tree.size()));
+                MetadataCommand begin = switch (random.nextInt(3)) {
+                    case 0 -> new MetadataCommand.BeginHistory(random.nextLong(), new HistoryCause.Restore());
+                    case 1 -> new MetadataCommand.BeginHistory(random.nextLong(), new HistoryCause.QuorumRecovery(1));
+                    default -> HistoryRules.complete(image, create("link" + tree.size(), "there"), random.nextLong());
+                };
+                // A proposer repeats a command whose answer was lost.
+                for (int attempt = 0; attempt < 2; attempt++) {
+                    accept(begin);
+                    accept(allocate);
+                    assertThat(image.nextProducerId()).isLessThan(1L << 53);
+                    assertThat(tree)
+                            .noneMatch(other -> Math.abs(other.nextProducerId() - image.nextProducerId()) < 1_000);
+                    tree.add(image);
+                }
+            }
+        });
     }
 
     @Test

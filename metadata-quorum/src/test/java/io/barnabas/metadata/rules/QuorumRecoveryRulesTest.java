@@ -52,7 +52,7 @@ class QuorumRecoveryRulesTest {
     }
 
     private PartitionInfo recover() {
-        image = QuorumRecoveryRules.recover(image, 1, Map.of(1, "a", 2, "b"), Map.of(3, "c", 4, "d", 5, "e"), INDEX);
+        image = QuorumRecoveryRules.recover(image, 1, Map.of(1, "a", 2, "b"), Map.of(3, "c", 4, "d", 5, "e"), INDEX, 1);
         return partition();
     }
 
@@ -64,7 +64,8 @@ class QuorumRecoveryRulesTest {
         PartitionInfo partition = recover();
 
         assertThat(image.index()).isEqualTo(INDEX);
-        assertThat(image.nextProducerId()).isEqualTo(1_000_001_000L);
+        assertThat(image.nextProducerId()).isGreaterThan(1_000_001_000L);
+        assertThat(image.highestRetiredNodeId()).isEqualTo(1_100);
         assertThat(image.has(FeatureLevels.Feature.QUORUM_RECOVERY)).isTrue();
         assertThat(image.nodes().values()).allMatch(NodeInfo::fenced);
         assertThat(partition.members().generation()).isEqualTo(INDEX);
@@ -156,7 +157,7 @@ class QuorumRecoveryRulesTest {
         recover();
         choose(Kind.MINORITY, nameOn(1), 1);
 
-        image = QuorumRecoveryRules.recover(image, 1, Map.of(1, "a", 3, "new"), Map.of(2, "b"), 2 * INDEX);
+        image = QuorumRecoveryRules.recover(image, 1, Map.of(1, "a", 3, "new"), Map.of(2, "b"), 2 * INDEX, 2);
 
         RecoveryState state = RecoveryState.of(image);
         assertThat(state.replicationFactors()).containsOnly(Map.entry(TOPIC, 3));

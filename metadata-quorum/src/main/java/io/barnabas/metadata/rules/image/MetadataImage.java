@@ -36,6 +36,7 @@ import org.pcollections.TreePMap;
  * @param highestRetiredNodeId the highest node id that was reserved or unregistered; no new node gets it or a lower one
  * @param links the links by which this cluster mirrors others
  * @param deletedTopics the topics that were deleted last
+ * @param history the ids of the present history
  */
 public record MetadataImage(
         long index,
@@ -52,7 +53,8 @@ public record MetadataImage(
         BalanceState balance,
         int highestRetiredNodeId,
         Links links,
-        DeletedTopics deletedTopics) {
+        DeletedTopics deletedTopics,
+        History history) {
 
     /** Creates an image without users, access rules and quotas, and with the metric names that follow from its topics. */
     public MetadataImage(
@@ -80,7 +82,8 @@ public record MetadataImage(
                 BalanceState.NONE,
                 0,
                 Links.NONE,
-                DeletedTopics.NONE);
+                DeletedTopics.NONE,
+                History.FIRST);
     }
 
     private static PSortedMap<String, String> inMetrics(Collection<String> topics) {
@@ -274,6 +277,10 @@ public record MetadataImage(
         return with(copy -> copy.highestRetiredNodeId = id);
     }
 
+    public MetadataImage withHistory(History next) {
+        return with(copy -> copy.history = next);
+    }
+
     public MetadataImage withLinks(Links next) {
         return with(copy -> copy.links = next);
     }
@@ -305,6 +312,7 @@ public record MetadataImage(
         int highestRetiredNodeId = highestRetiredNodeId();
         Links links = links();
         DeletedTopics deletedTopics = deletedTopics();
+        History history = history();
 
         MetadataImage toImage() {
             return new MetadataImage(
@@ -322,7 +330,8 @@ public record MetadataImage(
                     balance,
                     highestRetiredNodeId,
                     links,
-                    deletedTopics);
+                    deletedTopics,
+                    history);
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ public final class TransactionMachine {
 
     private final TransactionSettings settings;
     private final Supplier<OptionalLong> producerIds;
+    private final LongPredicate isCurrent;
     private final Map<String, Transaction> byId = new HashMap<>();
     private final Map<String, Deadline> deadlines = new HashMap<>();
     private final TreeSet<Deadline> byTime = new TreeSet<>(Comparator.comparingLong(Deadline::atMs)
@@ -49,10 +51,13 @@ public final class TransactionMachine {
      * Creates a shard without transactions.
      *
      * @param producerIds ids that no producer has had; none while they are being fetched
+     * @param isCurrent whether a producer id belongs to the present history; partitions may know later epochs of any other
      */
-    public TransactionMachine(TransactionSettings settings, Supplier<OptionalLong> producerIds) {
+    public TransactionMachine(
+            TransactionSettings settings, Supplier<OptionalLong> producerIds, LongPredicate isCurrent) {
         this.settings = settings;
         this.producerIds = producerIds;
+        this.isCurrent = isCurrent;
     }
 
     /**
@@ -269,7 +274,7 @@ public final class TransactionMachine {
 
     /** Returns the id and epoch with which a producer goes on; empty while ids are being fetched. */
     private Optional<Producer> successor(Producer producer) {
-        if (producer.hasNext()) {
+        if (producer.hasNext() && isCurrent.test(producer.id())) {
             return Optional.of(producer.next());
         }
         OptionalLong id = producerIds.get();

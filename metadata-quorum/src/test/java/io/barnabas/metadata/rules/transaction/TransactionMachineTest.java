@@ -26,10 +26,14 @@ class TransactionMachineTest {
     private long nextId = 100;
     private long nowMs = 1_000;
     private long tickets;
+    private long firstCurrentId;
     private TransactionMachine machine = empty();
 
     private TransactionMachine empty() {
-        return new TransactionMachine(new TransactionSettings(60_000, 1_000_000), () -> OptionalLong.of(nextId++));
+        return new TransactionMachine(
+                new TransactionSettings(60_000, 1_000_000),
+                () -> OptionalLong.of(nextId++),
+                id -> id >= firstCurrentId);
     }
 
     @Test
@@ -71,6 +75,22 @@ class TransactionMachineTest {
         assertThat(call(new TransactionRequest.Begin("t", 1_000, Optional.of(present))))
                 .as("a repeated request")
                 .isEqualTo(new TransactionResponse.Identity(present.next()));
+    }
+
+    @Test
+    void aProducerOfAnEarlierHistoryGetsANewIdAfterItsTransactionIsAborted() {
+        Producer old = begin("t");
+        add("t", old, ONE);
+        firstCurrentId = nextId;
+
+        long taking = send(new TransactionRequest.Begin("t", 1_000, Optional.empty()));
+        assertThat(endings).containsExactly(new TransactionEnding("t", old.next(), true, 1, false, Set.of(ONE)));
+        ended();
+
+        Producer renewed = new Producer(firstCurrentId, (short) 0);
+        assertThat(answers.get(taking)).isEqualTo(new TransactionResponse.Identity(renewed));
+        assertError(add("t", old, ONE), GroupError.INVALID_PRODUCER_ID_MAPPING);
+        assertThat(begin("t")).isEqualTo(renewed.next());
     }
 
     @Test

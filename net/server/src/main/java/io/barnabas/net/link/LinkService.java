@@ -103,6 +103,7 @@ public final class LinkService implements AutoCloseable {
             case FORGET_FORK_OFFSETS -> new ReverseRequests(broker).forgetForkOffsets(request.body(UUID.class));
             case CLEAR_GAPS -> control.clearGaps(name);
             case DELETE -> control.delete(request.body(UUID.class));
+            case BEGIN_RESTORE -> LinkViews.all(LinkCalls.beginRestore(broker));
             case PROBE -> SourceCheck.probe(name, request.body(LinkSpec.class));
         };
     }

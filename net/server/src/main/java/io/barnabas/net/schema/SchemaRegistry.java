@@ -3,7 +3,7 @@ package io.barnabas.net.schema;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.History;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -21,7 +21,6 @@ import io.barnabas.net.schema.rules.RegistryException;
 import io.barnabas.net.schema.rules.RegistryImage;
 import io.barnabas.net.schema.rules.Resolver;
 import io.barnabas.net.schema.rules.Rights;
-import io.barnabas.net.schema.rules.SchemaIds;
 import io.barnabas.net.security.access.Access;
 import io.barnabas.net.topic.InternalTopic;
 import io.barnabas.net.topic.TopicView;
@@ -29,7 +28,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -75,9 +73,6 @@ public final class SchemaRegistry {
             Thread.ofPlatform().daemon().name("schemas-", 0).factory());
 
     private volatile @Nullable RegistryApi api;
-
-    /** The link after whose failover this node has skipped ids, for when the fork offset is unknown. Guarded by the lock. */
-    private @Nullable UUID skippedFor;
 
     /** The result of one attempt to answer a request. */
     public sealed interface Outcome {
@@ -162,13 +157,14 @@ public final class SchemaRegistry {
             }
             return new Outcome.Answered(answerFromMemory(request).orElseThrow(() -> unreadable(e)));
         }
+        long history = history();
         RegistryApi.Response response = decide(read.state(), request);
         if (response.changes().isEmpty()) {
             return new Outcome.Answered(response);
         }
         int leader = broker.leaderOf(writableTopic().id(), 0).leader();
         return leader == broker.nodeId()
-                ? new Outcome.Answered(write(request, read, response))
+                ? new Outcome.Answered(write(request, read, history, response))
                 : new Outcome.Elsewhere(broker.quorum()
                         .image()
                         .node(leader)
@@ -216,7 +212,8 @@ public final class SchemaRegistry {
             made = new RegistryApi(
                     parsers,
                     () -> broker.quorum().image().clusterId(),
-                    topic -> ScheduleTopics.targetOrSelf(broker.quorum().image(), topic));
+                    topic -> ScheduleTopics.targetOrSelf(broker.quorum().image(), topic),
+                    this::history);
             api = made;
         }
         return made;
@@ -248,14 +245,18 @@ public final class SchemaRegistry {
         return topic;
     }
 
-    /** Appends the changes of a response; decides again if others have come first. */
+    /** Appends the changes of a response; decides again if others have come first, or a new history has begun. */
     private RegistryApi.Response write(
-            RegistryApi.Request request, TopicView.Snapshot<RegistryImage> read, RegistryApi.Response decided)
+            RegistryApi.Request request,
+            TopicView.Snapshot<RegistryImage> read,
+            long history,
+            RegistryApi.Response decided)
             throws InterruptedException {
         writing.lockInterruptibly();
         try {
-            TopicView.Snapshot<RegistryImage> before = skipIdsAfterFailover(view.catchUp());
-            RegistryApi.Response response = before.equals(read) ? decided : decide(before.state(), request);
+            TopicView.Snapshot<RegistryImage> before = view.catchUp();
+            RegistryApi.Response response =
+                    before.equals(read) && history == history() ? decided : decide(before.state(), request);
             if (response.after().bytes() > Math.max(MAX_BYTES, before.state().bytes())
                     && !request.method().equals("DELETE")) {
                 throw RegistryError.TOO_LARGE.because(
@@ -273,23 +274,8 @@ public final class SchemaRegistry {
         }
     }
 
-    /**
-     * Skips ids before the first change after a failover. The source may have given ids that were not mirrored any more, and that
-     * mirrored records or running producers use.
-     */
-    private TopicView.Snapshot<RegistryImage> skipIdsAfterFailover(TopicView.Snapshot<RegistryImage> read)
-            throws InterruptedException, IOException {
-        for (Link link : broker.quorum().image().links().all()) {
-            boolean isFirstChange = link.mirror(read.topicId())
-                    .filter(mirror -> read.offset() <= mirror.forkOffset(0).orElse(Long.MAX_VALUE))
-                    .isPresent();
-            if (isFirstChange && !link.ownsTopics() && !link.id().equals(skippedFor)) {
-                append(read, SchemaIds.skipping(read.state()));
-                skippedFor = link.id();
-                return view.catchUp();
-            }
-        }
-        return read;
+    private long history() {
+        return History.ofRegistry(broker.quorum().image());
     }
 
     private void append(TopicView.Snapshot<RegistryImage> before, List<RegistryApi.Change> changes)

@@ -79,7 +79,7 @@ class BackupComparisonTest {
     void aRepeatedRecoveryListsTheSameDifferences() throws IOException {
         backup(1, 2, 11);
         MetadataImage recovered =
-                QuorumRecoveryRules.recover(image, 1, Map.of(1, "a"), Map.of(), QuorumRecoveryRules.SKIPPED_INDEXES);
+                QuorumRecoveryRules.recover(image, 1, Map.of(1, "a"), Map.of(), QuorumRecoveryRules.SKIPPED_INDEXES, 1);
         assertThat(BackupComparison.of(recovered, QuorumRecoveryRules.SKIPPED_TERMS)
                         .differences())
                 .containsExactly(DIFFERENCE);

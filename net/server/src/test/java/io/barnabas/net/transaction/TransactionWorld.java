@@ -291,8 +291,8 @@ final class TransactionWorld {
         Coordinator(long epoch, List<TransactionRecord> stored) {
             this.epoch = epoch;
             this.stored = new ArrayList<>(stored);
-            this.machine =
-                    new TransactionMachine(new TransactionSettings(60_000, 1L << 40), () -> OptionalLong.of(ids++));
+            this.machine = new TransactionMachine(
+                    new TransactionSettings(60_000, 1L << 40), () -> OptionalLong.of(ids++), _ -> true);
             stored.forEach(machine::replay);
         }
 

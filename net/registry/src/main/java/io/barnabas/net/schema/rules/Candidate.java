@@ -290,7 +290,7 @@ final class Candidate {
             throw RegistryError.NOT_PERMITTED.because("Id " + wantedId + " belongs to another schema.");
         }
         int id = twin.map(RegisteredSchema::id)
-                .orElse(wantedId == NONE ? call.image().maxId(context) + 1 : wantedId);
+                .orElseGet(() -> wantedId == NONE ? SchemaIds.next(call.draft(), context) : wantedId);
         if (id < 0) {
             throw RegistryError.NOT_PERMITTED.because("Context '" + context + "' has reached the highest possible id.");
         }

@@ -14,11 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class Draft {
     private final List<RegistryApi.Change> changes = new ArrayList<>();
     private final long nowMs;
+    private final long history;
     private RegistryImage image;
 
-    Draft(RegistryImage image, long nowMs) {
+    Draft(RegistryImage image, long nowMs, long history) {
         this.image = image;
         this.nowMs = nowMs;
+        this.history = history;
     }
 
     RegistryImage image() {
@@ -27,6 +29,10 @@ final class Draft {
 
     SchemaIndex schemas() {
         return image.schemas();
+    }
+
+    long history() {
+        return history;
     }
 
     long nowMs() {

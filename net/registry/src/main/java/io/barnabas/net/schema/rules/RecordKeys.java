@@ -22,6 +22,8 @@ final class RecordKeys {
     /** The only tenant of a registry that is not Confluent's cloud. */
     static final String TENANT = "default";
 
+    private static final String HISTORY_OF = "historyOf";
+
     private RecordKeys() {}
 
     static String schema(SubjectVersion key) {
@@ -58,6 +60,11 @@ final class RecordKeys {
         return begin(NOOP).put("context", context).put("magic", 0).toString();
     }
 
+    /** Returns the key of the record that names the last history in which a context has skipped ids. */
+    static String history(String context) {
+        return begin(NOOP).put(HISTORY_OF, context).put("magic", 0).toString();
+    }
+
     static String association(JsonNode association) {
         ObjectNode key = begin(ASSOCIATION).put("tenant", TENANT);
         Stream.of("resourceName", "resourceNamespace", "resourceType", "associationType", "subject")
@@ -91,6 +98,7 @@ final class RecordKeys {
                     case CONFIG, MODE -> of(type, subject);
                     case CONTEXT -> context(Json.text(key, "context"));
                     case ASSOCIATION -> association(key);
+                    case NOOP -> key.has(HISTORY_OF) ? history(Json.text(key, HISTORY_OF)) : null;
                     default -> null;
                 });
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ public final class RegistryApi {
     private final Parsers parsers;
     private final Supplier<String> clusterId;
     private final UnaryOperator<String> governing;
+    private final LongSupplier history;
     private final List<Route> routes = new ArrayList<>();
 
     /**
@@ -64,11 +66,16 @@ public final class RegistryApi {
     }
 
     public RegistryApi(Parsers parsers, Supplier<String> clusterId) {
-        this(parsers, clusterId, UnaryOperator.identity());
+        this(parsers, clusterId, UnaryOperator.identity(), () -> 0);
     }
 
-    /** @param governing gives the topic whose subjects a topic uses: its target for a schedule topic, and else itself */
-    public RegistryApi(Parsers parsers, Supplier<String> clusterId, UnaryOperator<String> governing) {
+    /**
+     * @param governing gives the topic whose subjects a topic uses: its target for a schedule topic, and else itself
+     * @param history gives a random id of the last event that may have lost schemas, or 0
+     */
+    public RegistryApi(
+            Parsers parsers, Supplier<String> clusterId, UnaryOperator<String> governing, LongSupplier history) {
+        this.history = history;
         this.governing = governing;
         this.parsers = parsers;
         this.clusterId = clusterId;
@@ -163,7 +170,7 @@ public final class RegistryApi {
         for (Route route : routes) {
             Optional<Map<String, String>> parts = route.match(path);
             if (parts.isPresent() && route.method().equals(request.method())) {
-                Draft draft = new Draft(image, nowMs);
+                Draft draft = new Draft(image, nowMs, history.getAsLong());
                 return run(
                         route,
                         new Call(request, parts.get(), context, draft, parsers, clusterId.get(), governing),

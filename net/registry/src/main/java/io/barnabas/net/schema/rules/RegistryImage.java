@@ -224,10 +224,6 @@ public final class RegistryImage {
         return maxIds.getOrDefault(context, 0);
     }
 
-    Set<String> contextsWithIds() {
-        return maxIds.keySet();
-    }
-
     /** The default context, then all others. */
     List<String> contexts() {
         return Stream.concat(

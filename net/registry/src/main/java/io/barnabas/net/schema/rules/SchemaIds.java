@@ -5,12 +5,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +25,9 @@ public final class SchemaIds {
      * byte looks as if it had an id, and the registry counts up by one.
      */
     public static final int PLAUSIBLE = 10_000;
+
+    /** The number of ids at which a history can begin. Ids have 31 bits, which last for about 4,000 histories. */
+    private static final int SPREAD = 1_000_000;
 
     /** An id with the context in which it counts. */
     public record Id(String context, int id) {
@@ -114,13 +115,24 @@ public final class SchemaIds {
         return left;
     }
 
-    /** Returns the records after which each context of a registry skips {@link #MARGIN} ids. */
-    public static List<RegistryApi.Change> skipping(RegistryImage image) {
-        return Stream.concat(Stream.of(Subject.DEFAULT_CONTEXT), image.contextsWithIds().stream())
-                .distinct()
-                .sorted()
-                .map(context -> reservation(context, plus(image.maxId(context), MARGIN)))
-                .toList();
+    /**
+     * Returns the id for a new schema; negative if none is left. The first one of a history skips the ids that lost
+     * registrations may have had. The distance depends on the history, since a lost one may have skipped from the same id.
+     */
+    static int next(Draft draft, String context) {
+        int highest = draft.image().maxId(context);
+        String key = RecordKeys.history(context);
+        String history = Long.toString(draft.history());
+        if (draft.history() == 0
+                || draft.image()
+                        .value(key)
+                        .filter(last -> Json.text(last, "history").equals(history))
+                        .isPresent()) {
+            return highest + 1;
+        }
+        draft.put(key, Json.object().put("history", history));
+        int skipped = MARGIN + Math.floorMod(draft.history(), SPREAD);
+        return highest + Math.min(skipped, (Integer.MAX_VALUE - highest) / 2) + 1;
     }
 
     /** Returns the record after which a context gives only ids above one. */

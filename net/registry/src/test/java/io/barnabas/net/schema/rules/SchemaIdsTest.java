@@ -51,4 +51,41 @@ class SchemaIdsTest {
         assertThat(RegistryImage.EMPTY.apply(key, value, 0).maxId(".eu")).isEqualTo(41);
         assertThat(ids.unreserved(Map.of(".eu", 41))).isEmpty();
     }
+
+    @Test
+    void eachContextSkipsOnceInEachHistory() throws IOException {
+        TestRegistry source = new TestRegistry();
+        assertThat(idOf(source, "a", "int")).isEqualTo(1);
+        TestRegistry rival = source.compacted();
+        source.history = 500;
+        rival.history = -1;
+
+        assertThat(idOf(source, "known", "int")).isEqualTo(1);
+        assertThat(idOf(source, "b", "long")).isEqualTo(1_502);
+        assertThat(idOf(rival, "b", "float")).isEqualTo(1_001_001);
+        assertThat(idOf(source, ":.lost:a", "int")).isEqualTo(1_501);
+
+        source.send("DELETE /subjects/b");
+        source.send("DELETE /subjects/b?permanent=true");
+        TestRegistry restarted = source.compacted();
+        restarted.history = 500;
+        assertThat(idOf(restarted, "c", "double")).isEqualTo(1_503);
+        restarted.history = 7;
+        assertThat(idOf(restarted, "d", "bytes")).isEqualTo(2_511);
+    }
+
+    @Test
+    void aSkipLeavesIdsForLaterSchemas() throws IOException {
+        TestRegistry registry = new TestRegistry();
+        registry.append(RecordKeys.maxId("."), "{'context':'.','maxId':" + (Integer.MAX_VALUE - 100) + "}");
+        registry.history = 1;
+
+        assertThat(idOf(registry, "a", "int")).isEqualTo(Integer.MAX_VALUE - 49);
+    }
+
+    private static int idOf(TestRegistry registry, String subject, String type) throws IOException {
+        return registry.send("POST /subjects/" + subject + "/versions", TestRegistry.avro(type))
+                .path("id")
+                .asInt();
+    }
 }

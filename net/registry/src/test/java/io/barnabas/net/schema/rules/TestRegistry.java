@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 
 /** A registry without a node: the API over a log in memory. */
 final class TestRegistry {
-    private static final RegistryApi API = new RegistryApi(new ParserCache(), () -> "cluster");
+    long history;
+
+    private final RegistryApi api = new RegistryApi(new ParserCache(), () -> "cluster", topic -> topic, () -> history);
 
     /** A record of the log; a tombstone has no value. */
     record Entry(String key, String value) {}
@@ -61,7 +63,7 @@ final class TestRegistry {
                 .collect(Collectors.toMap(pair -> pair.split("=", -1)[0], pair -> List.of(pair.split("=", -1)[1])));
         RegistryApi.Response response;
         try {
-            response = API.answer(
+            response = api.answer(
                     image,
                     new RegistryApi.Request(
                             words[0],

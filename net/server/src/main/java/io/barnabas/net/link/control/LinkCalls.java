@@ -2,6 +2,8 @@ package io.barnabas.net.link.control;
 
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.FencedPlacement;
+import io.barnabas.metadata.rules.HistoryCause;
+import io.barnabas.metadata.rules.HistoryRules;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.Link;
@@ -14,6 +16,7 @@ import io.barnabas.net.link.message.LinkException;
 import io.barnabas.net.link.message.LinkMessages;
 import io.barnabas.net.link.message.LinkRequest;
 import io.barnabas.net.text.Words;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +24,8 @@ import java.util.concurrent.CompletionException;
 
 /** The steps that handlers of requests about links share. Each fails with a {@link LinkException}. */
 public final class LinkCalls {
+
+    private static final SecureRandom SEEDS = new SecureRandom();
 
     private LinkCalls() {}
 
@@ -37,11 +42,12 @@ public final class LinkCalls {
 
     /** Proposes a command, waits until this node has applied it, and returns the image. */
     public static MetadataImage propose(Broker broker, MetadataCommand command) {
+        MetadataImage image = broker.quorum().image();
+        MetadataCommand complete =
+                HistoryRules.complete(image, FencedPlacement.complete(image, command), SEEDS.nextLong());
         CommandResult result;
         try {
-            result = broker.quorum()
-                    .propose(FencedPlacement.complete(broker.quorum().image(), command))
-                    .join();
+            result = broker.quorum().propose(complete).join();
         } catch (CompletionException e) {
             throw LinkException.unavailable("the metadata quorum does not respond: " + Causes.message(e));
         }
@@ -51,6 +57,11 @@ public final class LinkCalls {
                     : LinkException.refused(message);
         }
         return broker.quorum().image();
+    }
+
+    /** Begins the history of a cluster into which a backup is restored. */
+    public static MetadataImage beginRestore(Broker broker) {
+        return propose(broker, new MetadataCommand.BeginHistory(SEEDS.nextLong(), new HistoryCause.Restore()));
     }
 
     /** Asks a node, which may be this one, and waits for its answer. */

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.client.HistoryNotes;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.control.LinkCalls;
 import io.barnabas.net.link.failover.rules.FailoverOrder;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,9 +86,10 @@ final class Failover {
         }
         LinkStatus before = status(link);
         if (needsProbe && (order.dryRun() || probe.answers(before))) {
-            return rehearse(link, before).report(Outcome.DRY_RUN, probe.answers(before), reversalNotes(name));
+            return rehearse(link, before)
+                    .report(Outcome.DRY_RUN, probe.answers(before), withWarnings(reversalNotes(name)));
         }
-        List<String> notes = settleReversal(link, before);
+        List<String> notes = withWarnings(settleReversal(link, before));
         LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), true, System.currentTimeMillis()));
         Link paused = link(name);
         if (!paused.id().equals(link.id()) || paused.state() != Link.State.PAUSED) {
@@ -103,6 +106,12 @@ final class Failover {
         return reversalNotes(link.name());
     }
 
+    private List<String> withWarnings(List<String> notes) {
+        return Stream.concat(
+                        notes.stream(), HistoryNotes.at(broker.quorum().image().featureLevel()).stream())
+                .toList();
+    }
+
     private List<String> reversalNotes(String name) {
         return MirroredBackRule.notes(broker.quorum().image(), link(name));
     }
@@ -117,7 +126,7 @@ final class Failover {
 
     /** Reports an earlier failover. */
     FailoverReport repeated(Link link) {
-        List<String> notes = new ArrayList<>(reversalNotes(link.name()));
+        List<String> notes = new ArrayList<>(withWarnings(reversalNotes(link.name())));
         notes.add("These figures are from the link's last checkpoint. More exact figures are in"
                 + " the log of the node that performed the failover.");
         return awaitWritable(link, lastCheckpoint(link)).report(Outcome.ALREADY_FAILED_OVER, null, notes);

@@ -48,6 +48,8 @@ public record LinkRequest(Action action, String name, JsonNode body) {
         FORGET_FORK_OFFSETS(true, false),
         /** The link's id; {@link LinkView.All} with the remaining links. */
         DELETE(true, false),
+        /** No body; {@link LinkView.All}. Begins a new history, as a failover does, before a whole cluster is restored. */
+        BEGIN_RESTORE(true, false),
         /** {@link LinkSpec}; {@link SourceProbe}. One node asks another whether it reaches the source. */
         PROBE(true, true);
 

@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.client.HistoryNotes;
 import io.barnabas.net.config.LostTopic;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.PartitionEnds;
@@ -68,7 +69,7 @@ public record ReverseRequests(Broker broker) {
                 throw LinkException.refused("nothing was changed: " + String.join(". Also, ", plan.refusals()));
             }
             List<String> notes = Stream.concat(
-                            plan.notes().stream(),
+                            Stream.concat(plan.notes().stream(), Stream.of(HistoryNotes.ACCESS)),
                             checked.warnings().stream().map(warning -> "Warning: " + warning + "."))
                     .toList();
             UUID id = ReversePlan.reversingId(order.link().id());

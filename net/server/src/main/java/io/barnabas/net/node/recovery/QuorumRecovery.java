@@ -261,7 +261,8 @@ public final class QuorumRecovery implements AutoCloseable {
                 config.nodeId(),
                 only(addresses, survey.survivors()),
                 only(addresses, nodes.shutOut().keySet()),
-                metadata.lastIndex() + QuorumRecoveryRules.SKIPPED_INDEXES);
+                metadata.lastIndex() + QuorumRecoveryRules.SKIPPED_INDEXES,
+                new SecureRandom().nextLong());
 
         RecoveryFiles files = RecoveryFiles.of(directories);
         RecoveryEpoch next =

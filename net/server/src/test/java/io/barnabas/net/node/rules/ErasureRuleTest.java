@@ -188,7 +188,7 @@ class ErasureRuleTest {
                 current.add(log(index + random.nextInt(1_000_000)));
                 index += QuorumRecoveryRules.SKIPPED_INDEXES;
                 Map<Integer, String> all = NODES.stream().collect(Collectors.toMap(node -> node, node -> "m:" + node));
-                image = QuorumRecoveryRules.recover(image, 1, all, Map.of(), index);
+                image = QuorumRecoveryRules.recover(image, 1, all, Map.of(), index, 1);
                 registerAll();
             } else {
                 SetAsideLog moved = moveTo(random.ints(1, 6)

@@ -238,7 +238,12 @@ final class RecoverySimulation {
         // All clocks stand still, so that the time tells no two histories apart.
         next.epoch = self.history.epoch.next(1, random, present.keySet(), lost.keySet());
         next.image = QuorumRecoveryRules.recover(
-                self.image, self.id, present, lost, self.image.index() + QuorumRecoveryRules.SKIPPED_INDEXES);
+                self.image,
+                self.id,
+                present,
+                lost,
+                self.image.index() + QuorumRecoveryRules.SKIPPED_INDEXES,
+                random.nextLong());
         survivors.forEach(node -> register(node, next));
         self.image = next.image;
     }

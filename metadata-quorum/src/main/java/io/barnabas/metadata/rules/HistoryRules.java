@@ -1,0 +1,119 @@
+package io.barnabas.metadata.rules;
+
+import io.barnabas.metadata.rules.MetadataCommand.BeginHistory;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.History;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Begins a new history: the cluster continues from state that is older than what clients, disks and buckets may have seen.
+ * {@link StateKind} assigns the steps of this class to the kinds of state.
+ */
+public final class HistoryRules {
+    /** No cluster that counts its producer ids from 0 gets this far. */
+    private static final long LOWEST_PRODUCER_ID = 1L << 40;
+
+    /** Clients ignore a leader whose epoch is below one that they have seen. */
+    private static final int SKIPPED_LEADER_EPOCHS = 10_000;
+
+    /** @param id random, positive and below 2^53, so that it is exact as a number in JSON */
+    record Beginning(HistoryCause cause, long id, long index) {}
+
+    private HistoryRules() {}
+
+    /** Returns the command that begins a history together with a link's command; any other command is unchanged. */
+    public static MetadataCommand complete(MetadataImage image, MetadataCommand command, long seed) {
+        if (!image.has(FeatureLevels.Feature.HISTORIES)) {
+            return command;
+        }
+        return switch (command) {
+            case LinkCommand.FailOverLink failOver -> new BeginHistory(seed, new HistoryCause.Failover(failOver));
+            case LinkCommand.CreateReversingLink reverse -> new BeginHistory(seed, new HistoryCause.Reverse(reverse));
+            case LinkCommand.CreateLink create -> new BeginHistory(seed, new HistoryCause.NewLink(create));
+            default -> command;
+        };
+    }
+
+    static Outcome apply(MetadataImage image, BeginHistory command, long index) {
+        if (!image.has(FeatureLevels.Feature.HISTORIES)) {
+            return LinkRules.invalid("the cluster's feature level does not support beginning a new history");
+        }
+        Outcome outcome = command.cause() instanceof HistoryCause.OfLink link
+                ? LinkRules.apply(image, link.command(), index)
+                : LinkRules.done(image);
+        if (!(outcome instanceof Outcome.Changed changed)) {
+            return outcome;
+        }
+        // Fibonacci hashing to 52 bits. The index keeps a repeated command from returning to the same ids.
+        long id = LOWEST_PRODUCER_ID + (((command.seed() + index) * 0x9E3779B97F4A7C15L) >>> 12);
+        Beginning beginning = new Beginning(command.cause(), id, index);
+        MetadataImage next = changed.image();
+        for (StateKind kind : StateKind.values()) {
+            next = kind.protect(next, beginning);
+        }
+        return LinkRules.done(next);
+    }
+
+    /** A fixed skip would give the same ids to two histories with one parent, and a standby does not know its source's count. */
+    static MetadataImage moveProducerIds(MetadataImage image, Beginning beginning) {
+        return image.withNextProducerId(beginning.id())
+                .withHistory(new History(beginning.id(), image.history().registryId()));
+    }
+
+    /** The registry skips ids in the batch that registers a context's first schema of this history. */
+    static MetadataImage markRegistry(MetadataImage image, Beginning beginning) {
+        return switch (beginning.cause()) {
+            case HistoryCause.QuorumRecovery _, HistoryCause.Restore _, HistoryCause.Failover _ ->
+                image.withHistory(new History(image.history().firstProducerId(), beginning.id()));
+            case HistoryCause.Reverse _, HistoryCause.NewLink _ -> image;
+        };
+    }
+
+    static MetadataImage skipNodeIds(MetadataImage image, Beginning beginning) {
+        return beginning.cause() instanceof HistoryCause.QuorumRecovery ? NodeIdRules.skip(image) : image;
+    }
+
+    static MetadataImage fenceNodes(MetadataImage image, Beginning beginning) {
+        MetadataImage next = image;
+        if (beginning.cause() instanceof HistoryCause.QuorumRecovery) {
+            for (NodeInfo node : image.nodes().values()) {
+                MetadataCommand fence = new MetadataCommand.FenceNode(node.id(), node.epoch());
+                next = ((Outcome.Changed) MetadataRules.apply(next, fence, beginning.index())).image();
+            }
+        }
+        return next;
+    }
+
+    static MetadataImage skipLeaderEpochs(MetadataImage image, Beginning beginning) {
+        MetadataImage next = image;
+        if (beginning.cause() instanceof HistoryCause.QuorumRecovery(int node)) {
+            for (TopicInfo topic : image.topics().values()) {
+                for (PartitionInfo partition : topic.partitions()) {
+                    next = next.withPartition(topic.id(), skipped(partition, node, beginning.index()));
+                }
+            }
+        }
+        return next;
+    }
+
+    /** Returns a partition whose members and next leader are newer than all that its replicas can have stored. */
+    private static PartitionInfo skipped(PartitionInfo partition, int self, long index) {
+        int epoch = partition.leaderEpoch() + SKIPPED_LEADER_EPOCHS;
+
+        return new PartitionInfo(
+                partition.partition(),
+                partition.replicas(),
+                PartitionInfo.NO_LEADER,
+                epoch,
+                partition.members().inGeneration(index),
+                partition.reassignment(),
+                Optional.of(new PartitionInfo.Recovery(self, epoch, List.of())),
+                partition.tiered(),
+                partition.truncations());
+    }
+}
