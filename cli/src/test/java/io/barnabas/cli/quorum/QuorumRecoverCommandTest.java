@@ -228,7 +228,9 @@ class QuorumRecoverCommandTest {
         joined.add(new NodeJoin(
                         directory.resolve("new"), target, token, cluster.node(1).site(), OptionalInt.empty())
                 .prepare(newPorts, _ -> {}));
-        assertThat(joined.getFirst().id()).isEqualTo(4);
+        assertThat(joined.getFirst().id())
+                .as("after the ids that the lost voters may have given")
+                .isEqualTo(104);
         lap("");
         new NodeWait(WAIT)
                 .untilServing(List.of(cluster.node(2).start(), joined.getFirst().start()));

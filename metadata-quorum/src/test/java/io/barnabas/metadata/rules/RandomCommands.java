@@ -113,7 +113,10 @@ public final class RandomCommands {
                         random.nextInt(50),
                         List.of());
             case 37 -> new MetadataCommand.RequestBalance(random.nextInt(100), random.nextBoolean());
-            case 38 -> new MetadataCommand.EndBalanceRun(random.nextInt(2));
+            case 38 ->
+                random.nextBoolean()
+                        ? new MetadataCommand.EndBalanceRun(random.nextInt(2))
+                        : new MetadataCommand.BeginHistory(random.nextLong(), new HistoryCause.Restore());
             case 39, 40, 41 -> new RandomLinkCommands(random).next(image);
             case 26 ->
                 new MetadataCommand.ChangeQuotas(List.of(new MetadataCommand.QuotaChange(
