@@ -64,24 +64,22 @@ class LinkRulesTest {
         assertThat(image.isLive(1)).isTrue();
         assertThat(orders().partitions()).isEqualTo(partitions);
         assertThat(refusal(failOver)).contains("concurrently");
-        long registry = History.ofRegistry(image);
+        long registry = image.history().registryId();
         accept(new LinkCommand.DeleteLink(ref("paris")));
         accept(HistoryRules.complete(image, reversing("back"), 2));
-        assertThat(History.ofRegistry(image)).isNotZero().isEqualTo(registry);
+        assertThat(image.history().registryId()).isNotZero().isEqualTo(registry);
     }
 
     @Test
-    void atLevel8TheLinkStandsForTheHistoryOfTheRegistry() {
+    void atLevel8NoHistoryBegins() {
         image = image.withFeatureLevel(8);
         assertThat(refusal(new MetadataCommand.BeginHistory(1, new HistoryCause.Restore())))
                 .contains("feature level");
-        assertThat(History.ofRegistry(image)).isZero();
 
         accept(HistoryRules.complete(image, new LinkCommand.FailOverLink(ref("paris"), Map.of(), 5), 1));
         accept(new LinkCommand.ForgetForkOffsets(ref("paris")));
 
         assertThat(image.history()).isEqualTo(History.FIRST);
-        assertThat(History.ofRegistry(image)).isNotZero();
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.barnabas.net.schema;
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.metadata.rules.image.History;
+import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -21,6 +21,7 @@ import io.barnabas.net.schema.rules.RegistryException;
 import io.barnabas.net.schema.rules.RegistryImage;
 import io.barnabas.net.schema.rules.Resolver;
 import io.barnabas.net.schema.rules.Rights;
+import io.barnabas.net.schema.rules.SchemaIds;
 import io.barnabas.net.security.access.Access;
 import io.barnabas.net.topic.InternalTopic;
 import io.barnabas.net.topic.TopicView;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -73,6 +75,9 @@ public final class SchemaRegistry {
             Thread.ofPlatform().daemon().name("schemas-", 0).factory());
 
     private volatile @Nullable RegistryApi api;
+
+    /** The link after whose failover this node has skipped ids, for when the fork offset is unknown. Guarded by the lock. */
+    private @Nullable UUID skippedFor;
 
     /** The result of one attempt to answer a request. */
     public sealed interface Outcome {
@@ -254,7 +259,8 @@ public final class SchemaRegistry {
             throws InterruptedException {
         writing.lockInterruptibly();
         try {
-            TopicView.Snapshot<RegistryImage> before = view.catchUp();
+            TopicView.Snapshot<RegistryImage> before =
+                    history() == 0 ? skipIdsAfterFailover(view.catchUp()) : view.catchUp();
             RegistryApi.Response response =
                     before.equals(read) && history == history() ? decided : decide(before.state(), request);
             if (response.after().bytes() > Math.max(MAX_BYTES, before.state().bytes())
@@ -274,8 +280,24 @@ public final class SchemaRegistry {
         }
     }
 
+    /** Skips ids before the first change after a failover below feature level 9, which has begun no history. */
+    private TopicView.Snapshot<RegistryImage> skipIdsAfterFailover(TopicView.Snapshot<RegistryImage> read)
+            throws InterruptedException, IOException {
+        for (Link link : broker.quorum().image().links().all()) {
+            boolean isFirstChange = link.mirror(read.topicId())
+                    .filter(mirror -> read.offset() <= mirror.forkOffset(0).orElse(Long.MAX_VALUE))
+                    .isPresent();
+            if (isFirstChange && !link.ownsTopics() && !link.id().equals(skippedFor)) {
+                append(read, SchemaIds.skipping(read.state()));
+                skippedFor = link.id();
+                return view.catchUp();
+            }
+        }
+        return read;
+    }
+
     private long history() {
-        return History.ofRegistry(broker.quorum().image());
+        return broker.quorum().image().history().registryId();
     }
 
     private void append(TopicView.Snapshot<RegistryImage> before, List<RegistryApi.Change> changes)

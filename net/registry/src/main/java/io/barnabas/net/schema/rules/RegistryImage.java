@@ -249,4 +249,8 @@ public final class RegistryImage {
         Stored stored = records.get(key);
         return stored == null ? Set.of() : stored.keys();
     }
+
+    Set<String> contextsWithIds() {
+        return maxIds.keySet();
+    }
 }

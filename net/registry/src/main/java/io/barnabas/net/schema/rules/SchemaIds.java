@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,5 +146,14 @@ public final class SchemaIds {
 
     private static ByteBuffer bytes(String text) {
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the records after which each context of a registry skips {@link #MARGIN} ids. */
+    public static List<RegistryApi.Change> skipping(RegistryImage image) {
+        return Stream.concat(Stream.of(Subject.DEFAULT_CONTEXT), image.contextsWithIds().stream())
+                .distinct()
+                .sorted()
+                .map(context -> reservation(context, plus(image.maxId(context), MARGIN)))
+                .toList();
     }
 }
