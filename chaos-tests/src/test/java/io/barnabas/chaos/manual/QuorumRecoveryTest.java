@@ -83,7 +83,7 @@ class QuorumRecoveryTest {
 
         Procedure steps = Procedure.of(PAGE);
         // The lost machines are only switched off, since they are to come back later.
-        steps.byHand("Switch off or erase the lost machines");
+        steps.byHand("Switch off the lost machines");
         steps.byHand("On every surviving machine, mount all disks and start the node");
         machines.start(2);
         steps.byHand("On node1, stop the node");
