@@ -185,6 +185,17 @@ class LinkRulesTest {
         assertThat(link("paris").hasDiverged()).isFalse();
     }
 
+    @Test
+    void dismissingAGapDoesNotGiveUpKeptRecords() {
+        UUID id = orders().id();
+        MirrorGap kept = new MirrorGap(1, MirrorGap.Cause.KEPT_START, 0, 5);
+        List.of(kept, gap(0, 5, 9)).forEach(gap -> accept(new LinkCommand.RecordMirrorGap(ref("paris"), id, gap)));
+        accept(new LinkCommand.ClearMirrorGaps(ref("paris")));
+        assertThat(link("paris").mirror(id).orElseThrow().gaps()).containsExactly(kept);
+        accept(new LinkCommand.ClearMirrorGaps(ref("paris")));
+        assertThat(link("paris").mirror(id).orElseThrow().gaps()).isEmpty();
+    }
+
     private static MirrorGap gap(int partition, long from, long to) {
         return new MirrorGap(partition, MirrorGap.Cause.RETENTION, from, to);
     }

@@ -74,7 +74,8 @@ public final class GapProblems {
                         LinkProblem.Kind.NOT_MIRRORED,
                         "The source has deleted or lost records that this cluster keeps until they expire: " + ranges
                                 + ".",
-                        "Save the records if you need them. 'barnabas link clear-gaps " + link
+                        "Save the records now if you need them: they are also deleted when the source deletes later ones."
+                                + " Once the other gaps are cleared, 'barnabas link clear-gaps " + link
                                 + "' deletes them here too.");
             case UNSAVED ->
                 new LinkProblem(
