@@ -7,7 +7,11 @@ import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +26,13 @@ final class ContinuationRules {
         if (!RecoveryState.of(image).isUnfinished()) {
             return new Outcome.Refused(Refusal.INVALID_REQUEST, "no recovery of the metadata quorum is in progress");
         }
-        MetadataImage next = image;
+        Map<UUID, Set<Integer>> incomplete = command.partitions().stream()
+                .filter(choice -> choice.kind() != Kind.MAJORITY)
+                .collect(Collectors.groupingBy(
+                        Continuation::topicId, Collectors.mapping(Continuation::partition, Collectors.toSet())));
+        MetadataImage next = image.withConfigs(
+                RecoveryState.RESOURCE,
+                RecoveryState.of(image).withIncomplete(incomplete).values());
         for (Continuation choice : command.partitions()) {
             Optional<PartitionInfo> partition = next.partition(choice.topicId(), choice.partition());
             if (partition.isPresent() && image.node(choice.chosen().node()).isPresent()) {

@@ -81,6 +81,7 @@ public final class QuorumRecoveryRules {
                                         survivors,
                                         allShutOut,
                                         factors)
+                                .withIncomplete(earlier.incomplete())
                                 .values());
         return imageOf(MetadataRules.apply(
                 next, new MetadataCommand.BeginHistory(seed, new HistoryCause.QuorumRecovery(self)), index));

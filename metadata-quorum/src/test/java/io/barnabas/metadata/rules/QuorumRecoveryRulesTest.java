@@ -162,6 +162,7 @@ class QuorumRecoveryRulesTest {
         RecoveryState state = RecoveryState.of(image);
         assertThat(state.replicationFactors()).containsOnly(Map.entry(TOPIC, 3));
         assertThat(state.shutOut()).containsOnlyKeys(2, 4, 5);
+        assertThat(state.incomplete()).containsOnly(Map.entry(TOPIC, Set.of(0)));
         apply(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, Map.of(), state.keysOfUnfinished()));
         assertThat(RecoveryState.of(image).isUnfinished()).isFalse();
         assertThat(RecoveryState.of(image).shutOut()).isEqualTo(state.shutOut());

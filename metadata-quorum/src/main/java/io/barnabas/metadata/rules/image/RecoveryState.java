@@ -4,10 +4,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +29,7 @@ public record RecoveryState(Map<String, String> values) {
     private static final String SHUT_OUT = "shut.out.";
     private static final String RETURNED = "returned.";
     private static final String RIVAL = "rival.";
+    private static final String INCOMPLETE = "incomplete.";
     private static final String SURVIVING_INDEX = "surviving.index";
 
     public RecoveryState {
@@ -94,6 +97,31 @@ public record RecoveryState(Map<String, String> values) {
         return section(FACTOR, UUID::fromString, Integer::valueOf);
     }
 
+    /**
+     * The partitions that an unfinished recovery has continued without a majority, by topic id. Their new members would look
+     * complete to a repeated recovery.
+     */
+    public SortedMap<UUID, Set<Integer>> incomplete() {
+        return section(
+                INCOMPLETE,
+                UUID::fromString,
+                numbers -> Stream.of(numbers.split(",")).map(Integer::valueOf).collect(Collectors.toSet()));
+    }
+
+    /** Returns this state with more {@link #incomplete} partitions. */
+    public RecoveryState withIncomplete(Map<UUID, Set<Integer>> more) {
+        Map<UUID, Set<Integer>> known = incomplete();
+        Map<String, String> next = new HashMap<>(values);
+        more.forEach((topic, numbers) -> next.put(
+                INCOMPLETE + topic,
+                Stream.concat(known.getOrDefault(topic, Set.of()).stream(), numbers.stream())
+                        .distinct()
+                        .sorted()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(","))));
+        return new RecoveryState(next);
+    }
+
     /** When nodes with data from before the recovery were last refused, in milliseconds since 1970. */
     public SortedMap<Integer, Long> returned() {
         return section(RETURNED, Integer::valueOf, Long::valueOf);
@@ -124,7 +152,7 @@ public record RecoveryState(Map<String, String> values) {
     /** Returns the keys to unset when the recovery is finished. */
     public List<String> keysOfUnfinished() {
         return values.keySet().stream()
-                .filter(key -> Stream.of(FINISHING_NODE, SURVIVING_INDEX, SURVIVOR, FACTOR)
+                .filter(key -> Stream.of(FINISHING_NODE, SURVIVING_INDEX, SURVIVOR, FACTOR, INCOMPLETE)
                         .anyMatch(key::startsWith))
                 .sorted()
                 .toList();

@@ -36,7 +36,7 @@ record GroupRewind(Broker broker) {
      * Names the groups whose offsets may be newer than their output. The metadata has neither a group's earlier offsets nor the
      * topics that its application writes to, so only the operator can rewind them.
      *
-     * @param areComplete whether there are no other losses; those that an earlier start of the node found are not known
+     * @param areComplete whether there are no other losses; an earlier release did not store them
      */
     Optional<String> warning(List<Loss> losses, boolean areComplete) {
         GroupRecords store = broker.quorum().groupRecords();

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /** Brings the partitions back after a recovery of the quorum, and compares what they serve with what the survivors held. */
@@ -114,13 +115,14 @@ final class PartitionRecovery {
         offline.forEach(partition -> online.remove(nameOf(partition)));
         Map<TopicPartition, Long> ends = awaitEnds(online);
         List<Loss> all = new ArrayList<>(losses);
+        all.addAll(lossesOfEarlierAttempts());
         for (TopicPartition partition : online) {
             String name = partition.topic() + ":" + partition.partition();
             Long end = ends.get(partition);
             if (end == null) {
                 failures.add(name + " has no leader that reports its end offset, so neither its records nor the"
                         + " offsets of its groups were checked");
-            } else if (end < heldEnd(partition)) {
+            } else if (!isWhole(partition, end)) {
                 all.add(new Loss(
                         name,
                         Loss.Extent.HELD,
@@ -129,6 +131,17 @@ final class PartitionRecovery {
             }
         }
         return new Result(ends, failures, all);
+    }
+
+    private List<Loss> lossesOfEarlierAttempts() {
+        Set<String> known = losses.stream().map(Loss::partition).collect(Collectors.toSet());
+        return RecoveryState.of(image()).incomplete().entrySet().stream()
+                .flatMap(entry -> image().topic(entry.getKey()).stream()
+                        .flatMap(topic -> entry.getValue().stream().map(number -> topic.name() + ":" + number)))
+                .filter(name -> !known.contains(name))
+                .map(name ->
+                        new Loss(name, Loss.Extent.NEWEST, name + " was continued without a majority of its replicas"))
+                .toList();
     }
 
     /** Returns the partitions that cannot commit, when all others have their members or nothing has changed for too long. */
@@ -189,7 +202,7 @@ final class PartitionRecovery {
                 && System.nanoTime() - changedNs < timeoutOfEnds().toNanos()) {
             progress.waitsFor(open.size() + " partitions to report their end offsets");
             ends.putAll(new PartitionEnds(broker).atLeaders(open).get());
-            if (open.removeIf(partition -> ends.getOrDefault(partition, -1L) >= heldEnd(partition))) {
+            if (open.removeIf(partition -> isWhole(partition, ends.getOrDefault(partition, -1L)))) {
                 changedNs = System.nanoTime();
             } else {
                 Thread.sleep(PAUSE);
@@ -201,6 +214,14 @@ final class PartitionRecovery {
     /** A partition reports no end while it takes records back from the bucket. */
     private Duration timeoutOfEnds() {
         return image().partitionIds(PartitionInfo::needsRepairFromBucket).isEmpty() ? ENDS_TIMEOUT : STALL_TIMEOUT;
+    }
+
+    /** The chosen replica may have carried out the truncation of a reverse only now. */
+    private boolean isWhole(TopicPartition partition, long end) {
+        return end >= heldEnd(partition)
+                || image().topic(partition.topic()).flatMap(topic -> topic.partition(partition.partition())).stream()
+                        .flatMap(known -> known.truncations().stream())
+                        .anyMatch(truncation -> truncation.offset() == end);
     }
 
     private long heldEnd(TopicPartition partition) {

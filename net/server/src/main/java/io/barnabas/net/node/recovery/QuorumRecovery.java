@@ -215,6 +215,7 @@ public final class QuorumRecovery implements AutoCloseable {
         Set<UUID> unreachable = WrittenReplica.unreachableIn(directories);
         Set<Integer> others = new TreeSet<>(survivors);
         others.remove(config.nodeId());
+        Map<UUID, Set<Integer>> incomplete = RecoveryState.of(image).incomplete();
         int complete = 0;
         List<String> minority = new ArrayList<>();
         List<String> withoutReplica = new ArrayList<>();
@@ -223,9 +224,10 @@ public final class QuorumRecovery implements AutoCloseable {
                 UUID id = PartitionIds.of(topic.id(), partition.partition());
                 Fate fate = QuorumRecoveryRules.fate(partition, unreachable.contains(id) ? others : survivors);
                 String name = topic.name() + ":" + partition.partition();
-                if (fate == Fate.COMPLETE) {
+                if (fate == Fate.COMPLETE
+                        && !incomplete.getOrDefault(topic.id(), Set.of()).contains(partition.partition())) {
                     complete++;
-                } else if (fate == Fate.MINORITY || onDisk.contains(id)) {
+                } else if (fate != Fate.NO_REPLICA || onDisk.contains(id)) {
                     minority.add(name);
                 } else {
                     withoutReplica.add(name);

@@ -34,7 +34,6 @@ public final class RecoveryFinisher implements AutoCloseable {
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
     private final Thread thread;
     private String awaited = "";
-    private boolean hasChosen;
 
     /** Starts the work, on a node that has registered and has opened its replicas. */
     public RecoveryFinisher(Broker broker, RecoveryProgress progress) {
@@ -100,7 +99,7 @@ public final class RecoveryFinisher implements AutoCloseable {
             try {
                 if (state.isChoosing()) {
                     partitions.choose();
-                    hasChosen = true;
+
                     propose(new MetadataCommand.AlterConfigs(
                             RecoveryState.RESOURCE, Map.of(), List.of(RecoveryState.CHOOSING)));
                 } else {
@@ -117,7 +116,9 @@ public final class RecoveryFinisher implements AutoCloseable {
         for (String change : new GroupRewind(broker).limitToLogs(result.ends())) {
             tell(change);
         }
-        new GroupRewind(broker).warning(result.losses(), hasChosen).ifPresent(this::tell);
+        new GroupRewind(broker)
+                .warning(result.losses(), state.survivingIndex().isPresent())
+                .ifPresent(this::tell);
         propose(new MetadataCommand.SetReplicationFactors(state.replicationFactors()));
         for (int node : lostNodes(state)) {
             if (propose(new MetadataCommand.UnregisterNode(node)) instanceof CommandResult.Refused) {

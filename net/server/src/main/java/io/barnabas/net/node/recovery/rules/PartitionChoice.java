@@ -46,7 +46,7 @@ public record PartitionChoice(
         }
         List<HeldReplica> candidates = candidates(partition, held, survivingIndex);
         HeldReplica best = best(partition, candidates);
-        Kind kind = kind(partition, candidates, best);
+        Kind kind = kind(partition, candidates, best, survivingIndex);
         List<Integer> holders = candidates.stream()
                 .filter(replica -> isListed(partition, replica))
                 .filter(replica -> replica.remains().works() || isOffline(replica) || kind == Kind.POSTPONED)
@@ -95,12 +95,18 @@ public record PartitionChoice(
                 .orElse(best);
     }
 
-    private static Kind kind(PartitionInfo partition, List<HeldReplica> candidates, HeldReplica best) {
+    private static Kind kind(
+            PartitionInfo partition, List<HeldReplica> candidates, HeldReplica best, long survivingIndex) {
         boolean isIntact = best.remains().works() && best.incarnation() >= 0;
         if (isIntact && hasMajority(partition, candidates)) {
             return Kind.MAJORITY;
         }
-        if (candidates.stream().anyMatch(PartitionChoice::isOffline)) {
+        // A postponed partition keeps its listed replicas, and would lose a better one that is not among them.
+        boolean isUnlisted = isIntact
+                && best.remains().keptOffsets() > 0
+                && !isListed(partition, best)
+                && best.incarnation() > survivingIndex;
+        if (!isUnlisted && candidates.stream().anyMatch(PartitionChoice::isOffline)) {
             // An only replica keeps its name, and resumes when its disk is back.
             return candidates.size() == 1 ? Kind.MINORITY : Kind.POSTPONED;
         }
@@ -118,11 +124,12 @@ public record PartitionChoice(
     }
 
     private static long heldEnd(PartitionInfo partition, List<HeldReplica> candidates, HeldReplica best) {
-        long held = candidates.stream()
-                .mapToLong(HeldReplica::committedOffset)
-                .reduce(best.remains().end().offset(), Math::max);
-        // The replicas may not have carried out the truncation of a reverse yet.
-        return partition.truncations().stream().mapToLong(Truncation::offset).reduce(held, Math::min);
+        long committed =
+                candidates.stream().mapToLong(HeldReplica::committedOffset).reduce(0, Math::max);
+        // The other replicas may have missed the truncation of a reverse.
+        return Math.max(
+                best.remains().end().offset(),
+                partition.truncations().stream().mapToLong(Truncation::offset).reduce(committed, Math::min));
     }
 
     private static Optional<Loss> loss(String name, Kind kind, HeldReplica best) {

@@ -102,11 +102,13 @@ class PartitionChoiceTest {
     }
 
     @Test
-    void anOfflineDirectoryIsNeverGivenUpForAMinority() {
+    void anOfflineDirectoryPostponesTheChoiceAmongListedReplicas() {
         HeldReplica offline = failed(2, Errors.KAFKA_STORAGE_ERROR);
         PartitionChoice choice = choose(working(1, LISTED, 1, 9), offline);
         assertThat(choice.continuation().kind()).isEqualTo(Kind.POSTPONED);
         assertThat(choice.offlineDirectory()).contains("/second of node 2");
+        assertThat(choose(offline, working(4, 30, 2, 12)).continuation())
+                .isEqualTo(new Continuation(TOPIC, 0, Kind.MINORITY, new ReplicaName(4, 30), List.of(2)));
         assertThat(choose(offline).continuation().kind()).isEqualTo(Kind.MINORITY);
         assertThat(choose(failed(2, Errors.NONE)).continuation().kind()).isEqualTo(Kind.SALVAGE);
     }
