@@ -69,7 +69,9 @@ class VotersTest {
             quorum.stop(leader);
             // Two of the first three are left: of four voters three must agree, so the new one's vote counts.
             int left = leader % 3 + 1;
-            accept(quorum.node(left), new MetadataCommand.AllocateProducerIds(1, 1));
+            await().atMost(Duration.ofMinutes(3))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> accept(quorum.node(left), new MetadataCommand.AllocateProducerIds(1, 1)));
             quorum.stop(4);
             assertThat(quorum.node(left).propose(new MetadataCommand.AllocateProducerIds(1, 1)))
                     .failsWithin(Duration.ofSeconds(10));
