@@ -32,7 +32,8 @@ final class Redirects {
 
     /** Returns the first step of the redirect of an old page, or empty if there never was such a page. */
     Optional<String> location(String page) {
-        return Optional.ofNullable(moved.get(page)).map(now -> now.replaceFirst("#.*", "") + "?from=" + page);
+        return Optional.ofNullable(moved.get(page))
+                .map(now -> rootOf(page) + now.replaceFirst("#.*", "") + "?from=" + page);
     }
 
     /** Returns a page that does both steps, for a site of plain files. */
@@ -40,8 +41,15 @@ final class Redirects {
         String now = moved.get(page);
         return now == null
                 ? Optional.empty()
-                : Optional.of(
-                        Resources.text("moved.html").replace("{from}", page).replace("{to}", now));
+                : Optional.of(Resources.text("moved.html")
+                        .replace("{from}", page)
+                        .replace("{root}", rootOf(page))
+                        .replace("{to}", now));
+    }
+
+    /** Returns the relative path from a page to the top of the manual. */
+    private static String rootOf(String page) {
+        return "../".repeat(page.split("/", -1).length - 1);
     }
 
     String script() throws IOException {
