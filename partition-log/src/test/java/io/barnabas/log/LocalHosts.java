@@ -321,6 +321,21 @@ final class LocalHosts implements AutoCloseable {
         return partition;
     }
 
+    /** Gives all partitions a new generation and the epoch that elections must exceed, as a recovery of the quorum does. */
+    synchronized void skipEpochsTo(int epoch) {
+        for (PartitionSpec spec : List.copyOf(specs.values())) {
+            add(new PartitionSpec(
+                    spec.partitionId(),
+                    spec.topic(),
+                    spec.partition(),
+                    spec.peers(),
+                    new Members(spec.members().generation() + 1, spec.members().all(), Set.of(), Set.of()),
+                    OptionalInt.empty(),
+                    epoch,
+                    spec.config()));
+        }
+    }
+
     /** Gives a partition other settings. */
     synchronized void configure(UUID partition, LogConfig config) {
         PartitionSpec spec = specs.get(partition);

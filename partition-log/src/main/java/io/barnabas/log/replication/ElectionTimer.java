@@ -50,10 +50,7 @@ final class ElectionTimer {
             driver.happen(new Event.LeaderLost());
         }
         // Before the metadata has told of the partition, the replica does not know how many copies a record needs.
-        boolean mayWin = !disk.standsStill()
-                && !yieldsToOtherDisks()
-                && !replica.preference().isEmpty()
-                && hearsMajority();
+        boolean mayWin = !disk.standsStill() && !yieldsToOtherDisks() && replica.mayStand() && hearsMajority();
         if (candidacy.isDue(clock.at(nowNs), electionTimeoutNs, replica.preference(), this::mayStand)) {
             clock.step();
             boolean stands = mayWin && driver.members().isVoter(driver.state().self());

@@ -72,6 +72,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     private final ChangedReplicas.Flag changed;
     private volatile LogConfig config;
     private volatile List<Integer> preference = List.of();
+    private volatile boolean mayStand;
     private volatile @Nullable ReplicaDriver driver;
     private volatile Leadership leadership = NO_LEADER;
     private volatile long highWatermark;
@@ -230,6 +231,14 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
                 environment.elected().accept(this);
             }
         });
+        if (!mayStand) {
+            lane.execute(() -> mayStand = true);
+        }
+    }
+
+    /** Whether the lane has taken the metadata's epoch and members. An earlier election would use an outdated epoch. */
+    boolean mayStand() {
+        return mayStand;
     }
 
     /** The partition's nodes, the preferred leader first; empty before the metadata has told of the partition. */

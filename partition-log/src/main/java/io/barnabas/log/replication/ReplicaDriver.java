@@ -233,7 +233,7 @@ final class ReplicaDriver {
      * @param release as {@link ReplicaNetwork.Receiver#received}
      */
     void hear(ReplicaId from, Message message, ByteBuffer rest, Runnable release) {
-        if (message instanceof Message.TimeoutNow && replica.preference().isEmpty()) {
+        if (message instanceof Message.TimeoutNow && !replica.mayStand()) {
             // Without its topic's settings a leader would take the local log for the whole one.
             release.run();
         } else if (message instanceof Message.Records sent && space.skips(state, sent, rest)) {
