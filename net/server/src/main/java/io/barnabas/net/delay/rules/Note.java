@@ -49,7 +49,13 @@ public sealed interface Note {
      *
      * @param fromOffset an offset of the target partition below which none of the delivered records is
      */
-    record Outcome(Writer writer, long fromOffset, List<Long> delivered, List<Refusal> refused) implements Note {}
+    record Outcome(Writer writer, long fromOffset, List<Long> delivered, List<Refusal> refused) implements Note {
+
+        /** Whether a {@link Takeover} has found the records, instead of a delivery writing them. */
+        boolean isOfTakeover() {
+            return writer.equals(Writer.none(writer.partition()));
+        }
+    }
 
     /** A record that the topic has refused, and the time of the next attempt. */
     record Refusal(long id, long retryMs, String reason) {}

@@ -65,7 +65,9 @@ public final class Schedule {
     /** Applies the next committed record of the log. */
     public void apply(LogEntry entry) {
         Optional<Note> note = Note.in(entry);
-        if (note.isPresent() || lastNoteMs < 0) {
+        // A takeover that was interrupted while it noted its findings has to search the same range again.
+        boolean isFinding = note.orElse(null) instanceof Note.Outcome finding && finding.isOfTakeover();
+        if ((note.isPresent() && !isFinding) || lastNoteMs < 0) {
             lastNoteMs = entry.timestampMs();
         }
         if (note.isEmpty()) {
@@ -169,7 +171,8 @@ public final class Schedule {
 
     private void end(Note.Outcome outcome) {
         for (long id : outcome.delivered()) {
-            waiting.find(id).ifPresent(stored -> delivered(stored.record(), outcome));
+            waiting.find(id)
+                    .ifPresentOrElse(stored -> delivered(stored.record(), outcome), () -> relocate(id, outcome));
         }
         Note.Intent intent = open.remove(outcome.writer()).orElse(null);
         if (intent == null) {
@@ -195,6 +198,19 @@ public final class Schedule {
                     .putInt(outcome.writer().partition())
                     .putLong(outcome.fromOffset());
             store.put(Table.DELIVERED.key(record.id()), record.write(out).array());
+        }
+    }
+
+    /** Updates the place of a delivered record that a takeover has found. */
+    private void relocate(long id, Note.Outcome outcome) {
+        byte[] known = keepsDelivered && outcome.isOfTakeover() ? store.get(Table.DELIVERED.key(id)) : null;
+        if (known != null) {
+            store.put(
+                    Table.DELIVERED.key(id),
+                    ByteBuffer.wrap(known)
+                            .putInt(outcome.writer().partition())
+                            .putLong(outcome.fromOffset())
+                            .array());
         }
     }
 

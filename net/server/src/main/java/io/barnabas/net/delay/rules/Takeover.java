@@ -109,7 +109,7 @@ public final class Takeover {
             if (!isRestPresent && isOpen.getAsBoolean()) {
                 extendTo(outcome.fromOffset(), isOpen);
                 // The outcomes of an earlier takeover are not in the order of the topic.
-                isRestPresent = !lacksRecordsOf(outcome) && !outcome.writer().equals(Note.Writer.none(partition));
+                isRestPresent = !lacksRecordsOf(outcome) && !outcome.isOfTakeover();
             }
         }
 
@@ -163,12 +163,19 @@ public final class Takeover {
                 : OptionalLong.of(Math.max(0, Math.max(schedule.lastNoteMs(), fromMs) - MARGIN_MS));
     }
 
-    /** Takes a delivered record that the scan has found. */
+    /**
+     * Takes a record that the scan has found. Its place is noted even if the schedule has an outcome for it, since a takeover
+     * whose notes were lost may have delivered it again at another offset.
+     */
     private void found(Origin origin, int partition, long offset) {
-        if (schedule.waiting()
+        boolean waits = schedule.waiting()
                 .find(origin.id())
                 .filter(stored -> stored.record().origin().equals(origin))
-                .isPresent()) {
+                .isPresent();
+        boolean hasOutcome = delivered(origin.id())
+                .filter(known -> known.record().origin().equals(origin))
+                .isPresent();
+        if (waits || hasOutcome) {
             store.put(
                     Table.FOUND.key(origin.id()),
                     ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
@@ -176,9 +183,7 @@ public final class Takeover {
                             .putLong(offset)
                             .array());
         }
-        if (delivered(origin.id())
-                .filter(known -> known.record().origin().equals(origin))
-                .isPresent()) {
+        if (hasOutcome) {
             store.delete(Table.DELIVERED.key(origin.id()));
         }
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.utils.Utils;
@@ -51,6 +52,12 @@ class DeliverySimulationTest {
     @ValueSource(longs = {7288359478723859763L, 8196980753821780235L})
     void aRecordWhoseCancellationIsLostFollowsOnlyDeliveriesWhoseRequestIsLostToo(long seed) {
         search(seed, false, 1, List.of(OVERTAKEN));
+    }
+
+    @Test
+    void aRecordThatALostTakeoverDeliveredAtALowerOffsetIsNotRepeated() {
+        SplittableRandom seeds = new SplittableRandom(944521000000L);
+        check(run(Stream.generate(seeds::split).limit(76).toList().getLast(), true, false));
     }
 
     private static void search(long seed, boolean hasTransactions, int minRuns, List<String> hardCases) {

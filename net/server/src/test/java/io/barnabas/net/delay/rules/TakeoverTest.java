@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,16 @@ class TakeoverTest {
         assertThat(waitingAgain()).containsExactly(lost);
     }
 
+    @Test
+    void theFindingsOfAnInterruptedTakeoverDoNotShortenTheNextSearch() {
+        long id = deliver(50, true);
+        Note finding = new Note.Outcome(Note.Writer.none(0), 50, List.of(id), List.of());
+        schedule.apply(new LogEntry(
+                offset++, T + 3_600_000, null, finding.encode(), List.of(new RecordHeader(Note.HEADER, null))));
+
+        assertThat(schedule.lastNoteMs()).isEqualTo(T);
+    }
+
     private long deliver(long at, boolean isPresent) {
         long id = offset++;
         schedule.apply(new LogEntry(
@@ -90,7 +101,10 @@ class TakeoverTest {
     }
 
     private List<Long> waitingAgain() {
-        return takeover.nextBatch().stream()
+        return Stream.generate(takeover::nextBatch)
+                .takeWhile(notes -> !notes.isEmpty())
+                .flatMap(List::stream)
+                .filter(Note.Carried.class::isInstance)
                 .map(note -> ((Note.Carried) note).record().id())
                 .toList();
     }
