@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.CommandReply;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.History;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,8 @@ public final class ProducerIds {
 
     /** Whether an id belongs to the cluster's present history. */
     public boolean isCurrent(long id) {
-        return History.hasReserved(quorum.image(), id);
+        MetadataImage image = quorum.image();
+        return image.history().equals(History.FIRST) || History.hasReserved(image, id);
     }
 
     private boolean hasId() {

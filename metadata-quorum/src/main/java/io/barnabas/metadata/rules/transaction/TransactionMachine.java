@@ -176,8 +176,9 @@ public final class TransactionMachine {
         return true;
     }
 
-    private static void fence(Producer sent, Transaction transaction, long ticket, TransactionStep.Builder out) {
-        boolean isKnown = sent.id() == transaction.producer().id();
+    private void fence(Producer sent, Transaction transaction, long ticket, TransactionStep.Builder out) {
+        // A producer of an earlier history is replaced by a new id instead of a new epoch.
+        boolean isKnown = sent.id() == transaction.producer().id() || !isCurrent.test(sent.id());
         out.fail(
                 ticket,
                 isKnown ? GroupError.PRODUCER_FENCED : GroupError.INVALID_PRODUCER_ID_MAPPING,

@@ -89,7 +89,7 @@ class TransactionMachineTest {
 
         Producer renewed = new Producer(firstCurrentId, (short) 0);
         assertThat(answers.get(taking)).isEqualTo(new TransactionResponse.Identity(renewed));
-        assertError(add("t", old, ONE), GroupError.INVALID_PRODUCER_ID_MAPPING);
+        assertError(add("t", old, ONE), GroupError.PRODUCER_FENCED);
         assertThat(begin("t")).isEqualTo(renewed.next());
     }
 
