@@ -16,9 +16,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Stop reporting gaps, which are records that the source deleted before they were mirrored.",
             "The records remain missing, and the node logs still list them. New gaps are reported as usual.",
-            "If there is no such gap, the command DELETES the records that the standby has kept because the"
-                    + " source may have lost them."
-                    + " A divergence and a missing start of a log stay until they are resolved, or"
+            "A divergence, a missing start of a log and records that only the standby has stay until they are resolved, or"
                     + " until you run this command after a failover."
         },
         mixinStandardHelpOptions = true,

@@ -83,10 +83,13 @@ class DamagedSourceTest {
 
         eventually(() -> assertThat(status()).contains("keeps until they expire: offsets 0 to 4 of events:0"));
         assertThat(STANDBY.read(EVENTS)).hasSize(5);
-        eventually(() -> {
-            STANDBY.succeed("link clear-gaps paris");
-            assertThat(STANDBY.read(EVENTS)).isEmpty();
-        });
+        STANDBY.succeed("link clear-gaps paris");
+        assertThat(status()).contains("partition trim events:0 --before 5");
+        assertThat(STANDBY.run("partition trim orders:0 --before 5 --yes").err())
+                .contains("mirror topic");
+        STANDBY.succeed("partition trim events:0 --before 5 --yes");
+        assertThat(STANDBY.read(EVENTS)).isEmpty();
+        eventually(() -> assertThat(status()).doesNotContain("keeps until they expire"));
     }
 
     private static void returnFromAnOldDisk() throws Exception {

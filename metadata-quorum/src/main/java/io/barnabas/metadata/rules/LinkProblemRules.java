@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Predicate;
 
 /** Stores what a link knows to be wrong. An entry stays until a later check or an operator removes it. */
 final class LinkProblemRules {
@@ -63,17 +62,14 @@ final class LinkProblemRules {
     }
 
     static Outcome clear(MetadataImage image, Link link) {
-        // Clearing kept records deletes them, which an operator who dismisses another message does not intend.
-        boolean hasOthers = link.mirrors().values().stream()
-                .flatMap(mirror -> mirror.gaps().stream())
-                .anyMatch(gap -> !gap.cause().isRechecked() && gap.cause() != MirrorGap.Cause.KEPT_START);
-        Predicate<MirrorGap> stays =
-                gap -> gap.cause().isRechecked() || hasOthers && gap.cause() == MirrorGap.Cause.KEPT_START;
         Link cleared = link.ownsTopics() ? link : link.withProblems(List.of());
         for (Map.Entry<UUID, MirrorTopic> mirror : link.mirrors().entrySet()) {
             if (!mirror.getValue().gaps().isEmpty()) {
                 cleared = cleared.withMirror(
-                        mirror.getKey(), mirror.getValue().withoutGaps(gap -> !link.ownsTopics() || !stays.test(gap)));
+                        mirror.getKey(),
+                        mirror.getValue()
+                                .withoutGaps(gap ->
+                                        !link.ownsTopics() || !gap.cause().isRechecked()));
             }
         }
         return done(image.withLink(cleared));

@@ -193,7 +193,7 @@ class LinkRulesTest {
         accept(new LinkCommand.ClearMirrorGaps(ref("paris")));
         assertThat(link("paris").mirror(id).orElseThrow().gaps()).containsExactly(kept);
         accept(new LinkCommand.ClearMirrorGaps(ref("paris")));
-        assertThat(link("paris").mirror(id).orElseThrow().gaps()).isEmpty();
+        assertThat(link("paris").mirror(id).orElseThrow().gaps()).containsExactly(kept);
     }
 
     private static MirrorGap gap(int partition, long from, long to) {

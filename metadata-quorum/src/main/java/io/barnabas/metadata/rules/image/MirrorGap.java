@@ -45,7 +45,7 @@ public record MirrorGap(
 
         /** Whether the partition's leader checks for such a gap, so that an operator cannot dismiss it. */
         public boolean isRechecked() {
-            return this == DIVERGED || this == DENIED || this == MISSING_START;
+            return this == DIVERGED || this == DENIED || this == MISSING_START || this == KEPT_START;
         }
 
         /** The feature that a cluster needs to store such a gap. */

@@ -3,6 +3,7 @@ package io.barnabas.net.api.record;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.api.HashFloodSafe;
@@ -90,7 +91,9 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 yield CompletableFuture.completedFuture(null);
             }
             case Partitions.Lookup.Led led
-            when !keepsByAge(led.topic()) || isMirrored(led.topic()) || holdsWaitingRecords(led.topic()) -> {
+            when !keepsByAge(led.topic())
+                    || isMirrored(led.topic(), answer.partitionIndex(), offset)
+                    || holdsWaitingRecords(led.topic()) -> {
                 fill(answer, Errors.POLICY_VIOLATION, UNKNOWN_OFFSET);
                 yield CompletableFuture.completedFuture(null);
             }
@@ -101,9 +104,19 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
         };
     }
 
-    /** Only its link trims a mirror topic. */
-    private boolean isMirrored(TopicInfo topic) {
-        return broker.quorum().image().links().owner(topic.id()).isPresent();
+    /** Only its link trims a mirror topic, except for the records that it keeps although the source no longer has them. */
+    private boolean isMirrored(TopicInfo topic, int partition, long offset) {
+        return broker.quorum()
+                .image()
+                .links()
+                .owner(topic.id())
+                .filter(link -> link.mirror(topic.id()).stream()
+                        .flatMap(mirror -> mirror.gaps().stream())
+                        .noneMatch(gap -> gap.cause() == MirrorGap.Cause.KEPT_START
+                                && gap.partition() == partition
+                                && offset >= 0
+                                && offset <= gap.to()))
+                .isPresent();
     }
 
     /** Only its leader knows which records of a schedule topic are still needed. A copy is trimmed as its original is. */

@@ -59,7 +59,7 @@ final class LinkFetch {
 
     /** Fetches the mirror partitions that this node leads now, and no others. */
     void follow(MetadataImage image, Link now) {
-        starts.observe(now);
+
         boolean hasChanged = copies.values().removeIf(copy -> {
             boolean isOver = !copy.stillLeads() || now.mirror(copy.topicId()).isEmpty();
             if (isOver) {

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares the log start offsets of mirror partitions with those of the source.
  *
- * <p>Records that only the mirror has are deleted if the source was seen deleting them, if it says that it never recovered
- * the topic, or if an operator has cleared their gap. Records that only the source has are a gap, unless they are past the
+ * <p>Records that only the mirror has are deleted if the source was seen deleting them, or if it says that it never recovered
+ * the topic. Records that only the source has are a gap, unless they are past the
  * topic's retention: the clusters delete whole segments, which end at different offsets.
  *
  * <p>Belongs to the thread of {@link LinkFetchers}, except {@link #isPending}. It never waits for the source.
@@ -47,14 +47,11 @@ final class StartOffsets {
     private CompletableFuture<Runnable> answers = CompletableFuture.completedFuture(() -> {});
 
     private static final class State {
-        /** The offset below which the source or an operator has confirmed the deletion. */
+        /** The offset below which the source has confirmed the deletion. */
         long confirmed;
 
         /** The highest start offset that the source was asked to confirm. */
         long asked;
-
-        /** The end of the stored gap of kept records when it was last seen. */
-        long kept;
 
         /** The mirror's start offset when it was found to lack records, otherwise 0; negative before the first check. */
         long missingBelow = -1;
@@ -80,14 +77,6 @@ final class StartOffsets {
         return (state == null || !state.isCompared)
                 && progress.sourceStart() >= 0
                 && progress.sourceStart() < copy.replica().offsets().logStartOffset();
-    }
-
-    /** Notes the stored gaps of kept records whenever the link changes, so that none is cleared unnoticed. */
-    void observe(Link now) {
-        states.forEach((copy, state) -> now.mirror(copy.topicId())
-                .filter(_ -> state.asked > 0)
-                .flatMap(mirror -> mirror.gap(copy.replica().partition(), Cause.KEPT_START))
-                .ifPresent(gap -> state.kept = gap.to()));
     }
 
     /** @param mayTrim false while the source is known to be damaged */
@@ -131,14 +120,10 @@ final class StartOffsets {
         State state = starts.state();
         long target = Math.min(starts.sourceStart(), end);
         if (starts.start() >= target) {
-            state.kept = 0;
+
             state.asked = 0;
             gaps.resolve(Cause.KEPT_START);
             return false;
-        }
-        if (gaps.find(Cause.KEPT_START).isEmpty()) {
-            // If the gap was there before, an operator has cleared it.
-            state.confirmed = Math.max(state.confirmed, state.kept);
         }
         long safe = Math.min(
                 target, Math.max(state.confirmed, gaps.copy().partition().deletedBelow()));

@@ -75,8 +75,10 @@ public final class GapProblems {
                         "The source has deleted or lost records that this cluster keeps until they expire: " + ranges
                                 + ".",
                         "Save the records now if you need them: they are also deleted when the source deletes later ones."
-                                + " Once the other gaps are cleared, 'barnabas link clear-gaps " + link
-                                + "' deletes them here too.");
+                                + " To delete them now, run 'barnabas partition trim " + topic + ":"
+                                + gaps.getFirst().partition() + " --before "
+                                + gaps.getFirst().to() + "' here"
+                                + (gaps.size() > 1 ? ", and likewise for the other ranges." : "."));
             case UNSAVED ->
                 new LinkProblem(
                         LinkProblem.Kind.GAP,
