@@ -24,5 +24,8 @@ public final class LinkTags {
     /** In Metadata: present to ask which topics were never recovered. In its response: their names, a line for each. */
     public static final int METADATA_INTACT = 10_000;
 
+    /** In Metadata: present to ask whether the settings await confirmation after a recovery. In its response: present if so. */
+    public static final int METADATA_UNCONFIRMED = 10_001;
+
     private LinkTags() {}
 }

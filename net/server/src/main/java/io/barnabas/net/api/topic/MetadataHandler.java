@@ -22,6 +22,7 @@ import io.barnabas.net.kafka.DropConnectionException;
 import io.barnabas.net.kafka.MetadataBarrier;
 import io.barnabas.net.kafka.RequestContext;
 import io.barnabas.net.link.status.IntactTopics;
+import io.barnabas.net.link.status.UnconfirmedSource;
 import io.barnabas.net.offsets.OffsetsView;
 import io.barnabas.net.security.access.Access;
 import java.util.ArrayList;
@@ -103,6 +104,10 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                             + " newer metadata"));
         }
         Map<String, Errors> refused = new HashMap<>();
+        if (UnconfirmedSource.isAskedFor(request)) {
+            return CompletableFuture.completedFuture(UnconfirmedSource.addTo(
+                    respond(context, request, refused), broker.quorum().image()));
+        }
         if (IntactTopics.isAskedFor(request)) {
             return barrier.pass()
                     .handleAsync(

@@ -2,8 +2,10 @@ package io.barnabas.net.link.sync;
 
 import io.barnabas.net.link.report.PartitionReport;
 import io.barnabas.net.link.status.LinkSurvey;
+import io.barnabas.net.link.status.UnconfirmedSource;
 import io.barnabas.net.link.status.rules.LinkLayout;
 import io.barnabas.net.link.sync.rules.SourceEvidence;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,14 +13,17 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Node;
 
 /**
  * Holds back the changes of one task that delete or overwrite something here, until all mirror partitions have agreed with
- * the source at a later time than the change was read; see {@link SourceEvidence}. For one thread.
+ * the source at a later time than the change was read; see {@link SourceEvidence} and {@link UnconfirmedSource}.
+ * For one thread.
  */
 final class DeletionGuard {
 
-    static final String REASON = "a mirror partition has diverged or cannot be compared, so the source may be damaged";
+    static final String REASON =
+            "the source may be damaged: a mirror partition has diverged or cannot be compared, or the source awaits 'quorum confirm-settings'";
 
     /** The time for which a round waits for the next fetches. */
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(2);
@@ -35,11 +40,14 @@ final class DeletionGuard {
     }
 
     /** Returns those of the changes that must wait. They are all such changes that the task has just read from the source. */
-    <T> Set<T> held(Set<T> changes) {
+    <T> Set<T> held(Set<T> changes, Node source) {
         long readNs = System.nanoTime();
         sinceNs.keySet().retainAll(changes);
         boolean hasNew = sinceNs.size() < changes.size();
         changes.forEach(change -> sinceNs.putIfAbsent(change, readNs));
+        if (!changes.isEmpty() && mayBeUnconfirmed(source)) {
+            return changes;
+        }
         while (!sinceNs.isEmpty() && !standby.link().hasDiverged()) {
             release();
             if (sinceNs.isEmpty() || !hasNew || System.nanoTime() - readNs > WAIT_NS) {
@@ -48,6 +56,14 @@ final class DeletionGuard {
             LockSupport.parkNanos(POLL_NS);
         }
         return changes.stream().filter(sinceNs::containsKey).collect(Collectors.toSet());
+    }
+
+    private boolean mayBeUnconfirmed(Node source) {
+        try {
+            return UnconfirmedSource.ask(standby.link(), source);
+        } catch (IOException _) {
+            return true;
+        }
     }
 
     private void release() {

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
@@ -41,14 +42,19 @@ final class MirrorTopics implements TopicDestination {
 
     private final Standby standby;
     private final LinkSelection selection;
-    private final DeletionGuard guard;
+
     private final Map<String, CommandResult.Refused> refusals = new HashMap<>();
     private List<TopicFinding> findings = List.of();
+    private UnaryOperator<Set<String>> guard = UnaryOperator.identity();
 
     MirrorTopics(Standby standby, LinkSelection selection) {
         this.standby = standby;
         this.selection = selection;
-        this.guard = new DeletionGuard(standby);
+    }
+
+    /** Begins a round, whose guard decides on settings that keep fewer records. */
+    void begin(Round round) {
+        guard = round::held;
     }
 
     /** Returns the topics that could not be created or grown in the last round. */
@@ -227,7 +233,7 @@ final class MirrorTopics implements TopicDestination {
     public List<TopicFinding.SettingLeftOut> change(Map<String, Map<String, Optional<String>>> changes) {
         List<TopicFinding.SettingLeftOut> leftOut = new ArrayList<>();
         Map<String, TopicInfo> topics = ofMirrors(changes.keySet(), topic -> topic);
-        Set<String> held = guard.held(topics.values().stream()
+        Set<String> held = guard.apply(topics.values().stream()
                 .filter(topic -> keepsLess(topic.configs(), changes.getOrDefault(topic.name(), Map.of())))
                 .map(TopicInfo::name)
                 .collect(Collectors.toSet()));

@@ -202,7 +202,7 @@ final class OffsetTask {
         record Removal(Item group, TopicPartition id) {}
         Set<Removal> removals = new HashSet<>();
         groups.forEach((group, sides) -> sides.removable().forEach(id -> removals.add(new Removal(group, id))));
-        for (Removal held : round.guard().held(removals)) {
+        for (Removal held : round.held(removals)) {
             requireNonNull(groups.get(held.group())).here().remove(held.id());
             round.reportHeld("group offsets", held.group().name());
         }

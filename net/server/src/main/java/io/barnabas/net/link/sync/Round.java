@@ -35,6 +35,11 @@ record Round(
         return new Round(source, sourceNode, isRequested, new Problems(), new Problems(), next);
     }
 
+    /** Returns those of the changes that the guard holds back. */
+    <T> Set<T> held(Set<T> changes) {
+        return guard.held(changes, sourceNode);
+    }
+
     /** Reports a change that the guard holds back. A drain waits for it. */
     void reportHeld(String noun, String name) {
         (isRequested ? delays : problems)
@@ -43,7 +48,7 @@ record Round(
                         "These " + noun + " were deleted or changed at the source, but are kept here ("
                                 + DeletionGuard.REASON + ")",
                         name,
-                        "Resolve the problems of the partitions, or fail over if the source has lost data.");
+                        "Resolve the problems of the partitions or confirm the source's settings, or fail over if the source has lost data.");
     }
 
     /** Returns an {@link ItemPlan} without the changes to existing items that the guard holds back. */
@@ -51,7 +56,7 @@ record Round(
             String noun, Map<String, V> theirs, Map<String, V> here, Set<String> owned, Set<String> untouched) {
         Set<String> changed = ItemPlan.of(theirs, here, owned, untouched).changed();
         changed.retainAll(here.keySet());
-        Set<String> kept = new HashSet<>(guard.held(changed));
+        Set<String> kept = new HashSet<>(held(changed));
         kept.forEach(name -> reportHeld(noun, name));
         kept.addAll(untouched);
         return ItemPlan.of(theirs, here, owned, kept);

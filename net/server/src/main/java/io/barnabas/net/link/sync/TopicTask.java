@@ -51,6 +51,7 @@ final class TopicTask {
     }
 
     void run(Round round) {
+        here.begin(round);
         releaseUnselected();
         if (topics == null) {
             topics = new CopiedTopics(round.source(), link.source().clusterId(), here);
