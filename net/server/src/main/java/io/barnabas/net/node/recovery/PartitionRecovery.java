@@ -160,6 +160,11 @@ final class PartitionRecovery {
             }
             long stalledNs = System.nanoTime() - changedNs;
             if (fewest == 0 || stalledNs > STALL_TIMEOUT.toNanos()) {
+                if (copying > 0) {
+                    progress.did(
+                            "The replicas of " + copying
+                                    + " partitions have not caught up yet. Until 'barnabas status' reports them in sync, new records may be on only one disk");
+                }
                 return offline;
             }
             progress.waitsFor(
@@ -219,7 +224,11 @@ final class PartitionRecovery {
     /** The chosen replica may have carried out the truncation of a reverse only now. */
     private boolean isWhole(TopicPartition partition, long end) {
         return end >= heldEnd(partition)
-                || image().topic(partition.topic()).flatMap(topic -> topic.partition(partition.partition())).stream()
+                || image()
+                        .topic(partition.topic())
+                        .filter(topic -> image().links().owner(topic.id()).isPresent())
+                        .flatMap(topic -> topic.partition(partition.partition()))
+                        .stream()
                         .flatMap(known -> known.truncations().stream())
                         .anyMatch(truncation -> truncation.offset() == end);
     }
