@@ -9,6 +9,7 @@ import io.barnabas.net.mirror.Destination.Tail;
 import io.barnabas.net.mirror.MirrorProblem.Kind;
 import io.barnabas.net.mirror.rules.Overlap;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,8 @@ final class CopyAttempt {
         LISTING_OFFSETS,
         /** The source's records at the last offsets of the copy are fetched. */
         COMPARING,
+        /** Compaction has left no record on both sides, so a range twice as far from the end is compared next. */
+        READING_EARLIER,
         /** The first fetch at the end of the copy, in which the source checks the epoch of the last batch (KIP-595). */
         RESUMING,
         COPYING
@@ -148,6 +151,12 @@ final class CopyAttempt {
             tail = (Tail) awaited.resultNow();
             awaited = CompletableFuture.completedFuture(null);
             phase = Phase.LISTING_OFFSETS;
+        } else if (phase == Phase.READING_EARLIER) {
+            Tail earlier = (Tail) awaited.resultNow();
+            awaited = CompletableFuture.completedFuture(null);
+            if (!beginComparison(earlier)) {
+                resume();
+            }
         }
         return heldBytes.get() < limit && !partition.isBackedUp();
     }
@@ -174,10 +183,7 @@ final class CopyAttempt {
                             + " here: the other cluster has lost records, or has recreated the topic"));
             return false;
         }
-        long from = Math.max(earliest, copy.from());
-        if (from < next) {
-            overlap = new RecordHashes(from, next);
-            phase = Phase.COMPARING;
+        if (beginComparison(copy)) {
             return true;
         }
         // The records that differed are gone, which does not make the logs the same.
@@ -185,6 +191,18 @@ final class CopyAttempt {
         divergence.ifPresent(this::fail);
         resume();
         return divergence.isEmpty();
+    }
+
+    /** Returns false if the source has no offset of that part of the copy. */
+    private boolean beginComparison(Tail copy) {
+        long from = Math.max(start, copy.from());
+        if (from >= copy.end()) {
+            return false;
+        }
+        tail = copy;
+        overlap = new RecordHashes(from, copy.end());
+        phase = Phase.COMPARING;
+        return true;
     }
 
     private void resume() {
@@ -289,7 +307,15 @@ final class CopyAttempt {
         if (!Overlap.provesAgreement(original.byOffset(), copy.hashes(), copy.isCompacted())) {
             partition.divergence().ifPresent(this::fail);
         }
-        resume();
+        if (copy.isCompacted()
+                && original.from() > start
+                && Collections.disjoint(original.byOffset().keySet(), copied.keySet())) {
+            long further = Math.max(start + Overlap.OFFSETS, copy.end() - (next - copy.end()));
+            awaited = partition.destination().before(Math.min(original.from(), further));
+            phase = Phase.READING_EARLIER;
+        } else {
+            resume();
+        }
     }
 
     private Optional<Piece> copy(ByteBuffer records, List<AbortedTransaction> aborted, Exchange exchange) {

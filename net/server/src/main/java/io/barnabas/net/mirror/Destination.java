@@ -39,6 +39,11 @@ public interface Destination {
     /** Reads the last {@link io.barnabas.net.mirror.rules.Overlap#OFFSETS} offsets. No append is under way. */
     CompletableFuture<Tail> tail();
 
+    /** Reads as {@link #tail} does, but before an earlier offset. The range is empty if the log is not at hand. */
+    default CompletableFuture<Tail> before(long offset) {
+        return CompletableFuture.completedFuture(new Tail(offset, offset, true, Map.of()));
+    }
+
     /** Whether a divergence is stored, which another process may have found. Called after {@link #tail}. */
     default boolean hasDiverged() {
         return false;

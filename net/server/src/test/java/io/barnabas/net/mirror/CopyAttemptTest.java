@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.net.client.CopiedBatches;
 import io.barnabas.net.mirror.Destination.Removed;
 import io.barnabas.net.mirror.MirrorProblem.Kind;
+import io.barnabas.net.mirror.rules.Overlap;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -28,6 +29,8 @@ import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plays the source and the fetcher for one partition. */
 class CopyAttemptTest {
@@ -70,9 +73,14 @@ class CopyAttemptTest {
 
         @Override
         public CompletableFuture<Tail> tail() {
-            RecordHashes hashes = new RecordHashes(0, end);
+            return before(end);
+        }
+
+        @Override
+        public CompletableFuture<Tail> before(long offset) {
+            RecordHashes hashes = new RecordHashes(Math.max(0, offset - Overlap.OFFSETS), offset);
             hashes.add(batches.duplicate().flip(), List.of());
-            return CompletableFuture.completedFuture(new Tail(0, end, isCompacted, hashes.byOffset()));
+            return CompletableFuture.completedFuture(new Tail(hashes.from(), offset, isCompacted, hashes.byOffset()));
         }
 
         @Override
@@ -176,6 +184,23 @@ class CopyAttemptTest {
 
         assertThat(problem()).contains(Kind.DIVERGED);
         assertThat(log.end).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, false", "b, true"})
+    void earlierRecordsAreComparedIfCompactionHasRemovedTheLastOnes(String value, boolean differs) {
+        log.isCompacted = true;
+        copyThreeRecords();
+        serve(data(10_000, batch("a", 3, 9_999)));
+
+        elect(0, 20_000);
+        for (int fetches = 0; fetches < 12 && problem().isEmpty() && log.end < 20_000; fetches++) {
+            assertThat(attempt.isReady(LIMIT)).isTrue();
+            serve(data(20_000, request().fetchOffset <= 1 ? batch(value, 1) : batch(value, 19_999)));
+        }
+
+        assertThat(problem()).isEqualTo(differs ? Optional.of(Kind.DIVERGED) : Optional.empty());
+        assertThat(log.end).isEqualTo(differs ? 10_000 : 20_000);
     }
 
     @Test

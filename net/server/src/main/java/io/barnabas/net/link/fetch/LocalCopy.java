@@ -115,6 +115,25 @@ final class LocalCopy implements Destination {
         return (hasPassedBarrier ? DONE : shared.barrier().pass()).thenApplyAsync(_ -> readTail(), shared.reads());
     }
 
+    @Override
+    public CompletableFuture<Tail> before(long offset) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    PartitionReplica.Offsets offsets = replica.offsets();
+                    try {
+                        return LocalTail.read(
+                                        replica,
+                                        Math.max(offsets.localStartOffset(), offsets.logStartOffset()),
+                                        offset,
+                                        true)
+                                .tail();
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                shared.reads());
+    }
+
     private Tail readTail() {
         try {
             if (currentLink().isEmpty() || !stillLeads() || !replica.isCopy()) {

@@ -31,7 +31,12 @@ record LocalTail(Destination.Tail tail, long newestTimestampMs) {
         }
         // The remote storage is needed only if there are no local records.
         long first = offsets.localStartOffset() < end ? offsets.localStartOffset() : 0;
-        long from = Math.max(Math.max(first, offsets.logStartOffset()), end - Overlap.OFFSETS);
+        return read(replica, Math.max(first, offsets.logStartOffset()), end, isCompacted);
+    }
+
+    /** Reads the last offsets of a range. */
+    static LocalTail read(PartitionReplica replica, long first, long end, boolean isCompacted) throws IOException {
+        long from = Math.max(first, end - Overlap.OFFSETS);
         RecordHashes hashes = new RecordHashes(from, end);
         PartitionReader reader = PartitionReader.of(replica);
         long newestMs = -1;

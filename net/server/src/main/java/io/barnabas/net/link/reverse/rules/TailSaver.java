@@ -27,6 +27,9 @@ final class TailSaver {
     private final Cursor old;
     private final Cursor primary;
 
+    /** The offset of the last equal record that {@link #firstMismatch} has passed in its latest call, or -1. */
+    private long lastEqual;
+
     /** @param end the end of the committed records on the old cluster */
     TailSaver(ReverseSteps steps, TopicPartition partition, Fork fork, long end) {
         this.steps = steps;
@@ -76,7 +79,9 @@ final class TailSaver {
         // The window grows so that a long difference needs few reads.
         for (long window = Overlap.OFFSETS; from > start; window *= 2) {
             long mismatch = firstMismatch(Math.max(start, from - window), from, fork.isCompacted());
-            if (mismatch == from) {
+            // A range from which compaction has left no record on both sides proves nothing.
+            if (mismatch == from && (!fork.isCompacted() || lastEqual >= 0 || from - window <= start)) {
+                from = fork.isCompacted() && from < expected ? Math.max(start, lastEqual + 1) : from;
                 break;
             }
             from = mismatch;
@@ -101,6 +106,7 @@ final class TailSaver {
      * @param allowsGaps whether a record may be missing on one side
      */
     private long firstMismatch(long from, long to, boolean allowsGaps) throws IOException {
+        lastEqual = -1;
         for (long offset = from; ; offset++) {
             Optional<LogRecord> here = old.first(offset, to);
             Optional<LogRecord> there = primary.first(offset, to);
@@ -110,6 +116,7 @@ final class TailSaver {
             if (offset == to || (hereAt == thereAt ? !here.equals(there) : !allowsGaps)) {
                 return offset;
             }
+            lastEqual = hereAt == thereAt ? offset : lastEqual;
         }
     }
 

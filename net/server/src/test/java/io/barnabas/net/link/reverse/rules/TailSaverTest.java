@@ -62,6 +62,12 @@ class TailSaverTest {
     }
 
     @Test
+    void aDifferenceIsFoundBehindARangeThatOneSideHasCompacted() throws IOException {
+        Tail tail = save("aapp" + ".".repeat(500) + "h", "aa." + "g".repeat(400), 403, true);
+        assertThat(tail).isEqualTo(new Tail(2, 505, 3, 3, Agreement.DIFFERENT));
+    }
+
+    @Test
     void aTailThatCompactionHasEmptiedOnBothClustersIsStillTruncated() throws IOException {
         assertThat(save(".b.", "ab.x", 2, true)).isEqualTo(new Tail(2, 3, 0, 0, Agreement.EQUAL));
         assertThat(save("a.c", "a.cx", 1, true).isEmpty()).isTrue();
