@@ -18,13 +18,21 @@ import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 /** Finds the high watermarks of partitions, from the replicas on this node or else from the partitions' leaders. */
 public final class PartitionEnds {
 
     private static final short VERSION = 7;
-    private static final long LATEST = -1;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private enum Question {
+        END,
+        LEADERS_END,
+        LEADERS_START
+    }
+
     private final Broker broker;
 
     public PartitionEnds(Broker broker) {
@@ -36,16 +44,21 @@ public final class PartitionEnds {
      * left out. Does not fail.
      */
     public CompletableFuture<Map<TopicPartition, Long>> of(Collection<TopicPartition> partitions) {
-        return find(partitions, true);
+        return find(partitions, Question.END);
     }
 
     /** As {@link #of}, but only leaders that serve answer: the high watermark of a follower may be behind. */
     public CompletableFuture<Map<TopicPartition, Long>> atLeaders(Collection<TopicPartition> partitions) {
-        return find(partitions, false);
+        return find(partitions, Question.LEADERS_END);
+    }
+
+    /** As {@link #atLeaders}, for the log start offsets of stored topics. */
+    public CompletableFuture<Map<TopicPartition, Long>> starts(Collection<TopicPartition> partitions) {
+        return find(partitions, Question.LEADERS_START);
     }
 
     private CompletableFuture<Map<TopicPartition, Long>> find(
-            Collection<TopicPartition> partitions, boolean anyReplica) {
+            Collection<TopicPartition> partitions, Question question) {
         MetadataImage image = broker.quorum().image();
         Map<TopicPartition, Long> ends = new HashMap<>();
         Map<Integer, Map<String, ListOffsetsTopic>> elsewhere = new TreeMap<>();
@@ -54,7 +67,7 @@ public final class PartitionEnds {
                 .forEach(partition -> image.readableTopic(partition.topic())
                         .filter(topic ->
                                 partition.partition() < topic.partitions().size())
-                        .ifPresent(topic -> end(topic, partition, anyReplica, ends, elsewhere)));
+                        .ifPresent(topic -> end(topic, partition, question, ends, elsewhere)));
         List<CompletableFuture<Map<TopicPartition, Long>>> asked = new ArrayList<>();
         elsewhere.forEach((leader, topics) ->
                 image.node(leader).ifPresent(node -> asked.add(ask(node, List.copyOf(topics.values())))));
@@ -67,7 +80,7 @@ public final class PartitionEnds {
     private void end(
             TopicInfo topic,
             TopicPartition partition,
-            boolean anyReplica,
+            Question question,
             Map<TopicPartition, Long> ends,
             Map<Integer, Map<String, ListOffsetsTopic>> elsewhere) {
         if (OffsetsTopic.NAME.equals(topic.name())) {
@@ -77,7 +90,9 @@ public final class PartitionEnds {
             return;
         }
         broker.replica(topic.id(), partition.partition())
-                .filter(replica -> anyReplica || replica.leadership().local())
+                .filter(replica -> question == Question.END
+                        || (question == Question.LEADERS_END
+                                && replica.leadership().local()))
                 .filter(PartitionReplica::knowsHighWatermark)
                 .ifPresentOrElse(
                         replica -> ends.put(partition, replica.offsets().highWatermark()),
@@ -90,7 +105,10 @@ public final class PartitionEnds {
                                 .partitions()
                                 .add(new ListOffsetsPartition()
                                         .setPartitionIndex(partition.partition())
-                                        .setTimestamp(LATEST)));
+                                        .setTimestamp(
+                                                question == Question.LEADERS_START
+                                                        ? ListOffsetsRequest.EARLIEST_TIMESTAMP
+                                                        : ListOffsetsRequest.LATEST_TIMESTAMP)));
     }
 
     private CompletableFuture<Map<TopicPartition, Long>> ask(NodeInfo node, List<ListOffsetsTopic> topics) {

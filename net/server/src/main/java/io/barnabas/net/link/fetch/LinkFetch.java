@@ -43,7 +43,7 @@ final class LinkFetch {
         this.shared = shared;
         this.link = link;
         this.draining = draining;
-        this.starts = new StartOffsets(link);
+        this.starts = new StartOffsets(link, new PendingTrims(shared.broker(), link));
         this.mirror = Mirror.start(
                 "link-" + link.name(),
                 new Mirror.Source(

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.MirrorTopic;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.client.CopiedBatches;
@@ -167,6 +168,15 @@ final class LocalCopy implements Destination {
     /** The link's state of the topic; empty when the link has changed or has released the topic. */
     Optional<MirrorTopic> stored() {
         return currentLink().flatMap(now -> now.mirror(topicId));
+    }
+
+    /** Whether this is a schedule topic, which has to begin where its original does. */
+    boolean isSchedule() {
+        return broker.quorum()
+                .image()
+                .topic(topicId)
+                .filter(ScheduleTopics::isSchedule)
+                .isPresent();
     }
 
     LogConfig config() {

@@ -40,6 +40,7 @@ final class StartOffsets {
     private static final long REPEAT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Link link;
+    private final PendingTrims trims;
     private final Map<LocalCopy, State> states = new ConcurrentHashMap<>();
     private long repeatedNs = System.nanoTime();
 
@@ -67,7 +68,8 @@ final class StartOffsets {
         }
     }
 
-    StartOffsets(Link link) {
+    StartOffsets(Link link, PendingTrims trims) {
+        this.trims = trims;
         this.link = link;
     }
 
@@ -82,6 +84,7 @@ final class StartOffsets {
     /** @param mayTrim false while the source is known to be damaged */
     void compare(List<CopyGaps> all, boolean mayTrim) {
         states.keySet().retainAll(all.stream().map(CopyGaps::copy).collect(Collectors.toSet()));
+        trims.retainAll(states.keySet());
         boolean isIdle = answers.isDone();
         if (isIdle) {
             answers.join().run();
@@ -116,7 +119,7 @@ final class StartOffsets {
     }
 
     /** Trims a copy as far as is safe; returns whether it keeps records that the source does not have. */
-    private static boolean keepsRecords(CopyGaps gaps, Starts starts, long end) {
+    private boolean keepsRecords(CopyGaps gaps, Starts starts, long end) {
         State state = starts.state();
         long target = Math.min(starts.sourceStart(), end);
         if (starts.start() >= target) {
@@ -127,7 +130,7 @@ final class StartOffsets {
         }
         long safe = Math.min(
                 target, Math.max(state.confirmed, gaps.copy().partition().deletedBelow()));
-        gaps.copy().trim(safe);
+        trims.trim(gaps.copy(), safe);
         if (safe < target && state.asked >= target) {
             gaps.record(Cause.KEPT_START, Math.max(safe, starts.start()), target);
         }

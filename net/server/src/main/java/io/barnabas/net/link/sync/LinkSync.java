@@ -106,7 +106,7 @@ final class LinkSync {
         this.link = link;
         this.standby = new Standby(broker, link.ref());
         this.topicTask = new TopicTask(standby, link);
-        this.gate = new OffsetGate(topicTask);
+        this.gate = new OffsetGate(standby, topicTask);
         String name = "link-" + link.name();
         this.topics =
                 new Repeater(name + "-topics", OFTEN, isRequested -> run(Task.TOPICS, isRequested, topicTask::run));

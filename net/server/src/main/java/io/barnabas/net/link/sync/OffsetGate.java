@@ -2,6 +2,7 @@ package io.barnabas.net.link.sync;
 
 import io.barnabas.net.compare.ClusterException;
 import io.barnabas.net.compare.rules.Item;
+import io.barnabas.net.kafka.PartitionEnds;
 import io.barnabas.net.link.report.LinkProblem;
 import io.barnabas.net.link.sync.rules.MirrorEnds;
 import io.barnabas.net.link.sync.rules.OffsetPlan.Position;
@@ -27,10 +28,12 @@ final class OffsetGate {
     private static final int TIMEOUT_MS = 5_000;
 
     private final OffsetSnapshots snapshots = new OffsetSnapshots();
+    private final Standby standby;
     private final TopicTask topics;
     private Optional<Long> passedNs = Optional.empty();
 
-    OffsetGate(TopicTask topics) {
+    OffsetGate(Standby standby, TopicTask topics) {
+        this.standby = standby;
         this.topics = topics;
     }
 
@@ -50,7 +53,8 @@ final class OffsetGate {
 
         Map<Item, Map<TopicPartition, Position>> safe =
                 passed.map(Snapshot::groups).orElse(Map.of());
-        Map<TopicPartition, Long> starts = list(round, ahead(groups, safe), OffsetSpec.earliest(), 0);
+        Map<TopicPartition, Long> starts =
+                Standby.await(new PartitionEnds(standby.broker()).starts(ahead(groups, safe)));
         groups.forEach((group, sides) -> OffsetSnapshots.holdBack(sides, safe.getOrDefault(group, Map.of()), starts));
 
         // A drain waits for missing records by itself, but has to repeat a round that could not compare the ends.
@@ -87,26 +91,25 @@ final class OffsetGate {
                         topic.partitions().forEach(one -> partitions.add(new TopicPartition(name, one.partition()))));
         partitions.removeAll(here.diverged());
         partitions.removeAll(here.forbidden());
-        return list(round, partitions, OffsetSpec.latest(), OffsetSnapshots.UNKNOWN_END);
+        return endsOf(round, partitions);
     }
 
-    private static Map<TopicPartition, Long> list(
-            Round round, Set<TopicPartition> partitions, OffsetSpec spec, long unknown) {
+    private static Map<TopicPartition, Long> endsOf(Round round, Set<TopicPartition> partitions) {
         ListOffsetsResult answers = round.source()
                 .admin()
                 .listOffsets(
-                        partitions.stream().collect(Collectors.toMap(id -> id, _ -> spec)),
+                        partitions.stream().collect(Collectors.toMap(id -> id, _ -> OffsetSpec.latest())),
                         new ListOffsetsOptions().timeoutMs(TIMEOUT_MS));
         Map<TopicPartition, Long> offsets = new HashMap<>();
         for (TopicPartition id : partitions) {
             try {
                 long offset = round.get(answers.partitionResult(id)).offset();
-                offsets.put(id, offset < 0 ? unknown : offset);
+                offsets.put(id, offset < 0 ? OffsetSnapshots.UNKNOWN_END : offset);
             } catch (ClusterException e) {
                 if (Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
-                offsets.put(id, unknown);
+                offsets.put(id, OffsetSnapshots.UNKNOWN_END);
             }
         }
         return offsets;
