@@ -100,6 +100,7 @@ class ReverseTest {
                 LYON);
         assertThat(LYON.succeed("link reverse dr")).contains("lost.orders on the old cluster has 6 records");
         assertThat(LYON.run("link reverse dr").err()).contains("could save them: offsets 1 to 2 of both:0");
+        recordsThatOnlyTheOldClusterHasAreKept();
         awaitEqual(ORDERS, PRICES, BOTH);
         assertThat(PARIS.read(LOST_ORDERS)).hasSize(6).endsWith("5=400");
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
@@ -124,10 +125,14 @@ class ReverseTest {
                 .all()
                 .get();
         assertThat(LYON.succeed("link reverse dr --dry-run")).contains("if their partition is emptied: orders.");
-        PARIS.admin()
-                .deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(1)))
-                .all()
-                .get();
+    }
+
+    private static void recordsThatOnlyTheOldClusterHasAreKept() {
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(PARIS.run("link status dr").out()).contains("partition trim orders:1 --before 1"));
+        assertThat(PARIS.read(ORDERS).getFirst()).isEqualTo("0=0");
+        PARIS.succeed("partition trim orders:1 --before 1 --yes");
     }
 
     /** Begins a reverse without waiting for its end, and restarts a cluster at whatever step it has reached. */

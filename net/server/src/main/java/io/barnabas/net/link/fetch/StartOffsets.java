@@ -66,6 +66,15 @@ final class StartOffsets {
         TopicPartition id() {
             return copy.partition().id();
         }
+
+        /** Whether the copy begins with records from before a reverse. Its source may never have had them. */
+        boolean hasOriginals() {
+            return !copy.isSchedule()
+                    && copy.stored()
+                            .filter(mirror ->
+                                    start < mirror.forkOffset(id().partition()).orElse(0))
+                            .isPresent();
+        }
     }
 
     StartOffsets(Link link, PendingTrims trims) {
@@ -182,7 +191,7 @@ final class StartOffsets {
         return intact.thenCombine(lacking, (topics, partitions) -> () -> {
             for (Starts one : longer) {
                 one.state().asked = one.sourceStart();
-                if (topics.contains(one.id().topic())) {
+                if (topics.contains(one.id().topic()) && !one.hasOriginals()) {
                     one.state().confirmed = one.sourceStart();
                 }
             }

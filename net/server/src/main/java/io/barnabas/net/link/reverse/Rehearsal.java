@@ -124,9 +124,9 @@ final class Rehearsal {
                 "These topics are compacted or tiered, so they are emptied and copied again in full");
         note(
                 notes,
-                topic -> has(topic, tail -> !tail.isEmpty()) && begins(topic, LogStarts::hasOlderRecords),
-                "The new primary has deleted old records that the old cluster still has. These records"
-                        + " are not saved, and are lost if their partition is emptied");
+                topic -> begins(topic, LogStarts::hasOlderRecords),
+                "The new primary lacks old records that the old cluster still has. These records"
+                        + " are not saved. They are lost when the new primary deletes later ones, or if their partition is emptied");
         note(
                 notes,
                 topic -> begins(topic, LogStarts::isTailDeleted),
