@@ -44,6 +44,7 @@ public final class MirrorPartition {
 
     private long sourceStart = UNKNOWN;
     private long deletedBelow;
+    private long emptyBelow;
     private long sourceEnd = UNKNOWN;
     private OptionalLong contactNs = OptionalLong.empty();
     private long copiedOffsets;
@@ -129,6 +130,11 @@ public final class MirrorPartition {
      */
     public synchronized long deletedBelow() {
         return deletedBelow;
+    }
+
+    /** The offset below which no record was copied; 0 unless the copy has begun with this object. */
+    public synchronized long emptyBelow() {
+        return emptyBelow;
     }
 
     /** Whether the source's topic of this name has another id than the original, which ends the copying. */
@@ -272,6 +278,7 @@ public final class MirrorPartition {
         if (end == 0 || (isVerified && sourceStart != UNKNOWN && start > sourceStart)) {
             deletedBelow = start;
         }
+        emptyBelow = end == 0 ? start : emptyBelow;
         isVerified = true;
         divergence = null;
         delay = slow;

@@ -36,7 +36,7 @@ final class PendingTrims {
 
     /** Works towards deleting the records below an offset. Has to be called again until they are gone. */
     void trim(LocalCopy copy, long offset) {
-        if (copy.isSchedule()) {
+        if (offset <= copy.partition().emptyBelow() || copy.isSchedule()) {
             copy.trim(offset);
         } else if (offset > copy.replica().offsets().logStartOffset()) {
             Trim trim = pending.computeIfAbsent(copy, _ -> new Trim(offset, System.nanoTime()));
