@@ -201,7 +201,8 @@ class ReverseTest {
                     .contains("but link 'dr' has mirrored cluster");
             assertThat(LYON.succeed("link reverse dr --overwrite both --dry-run"))
                     .contains(
-                            "orders: truncates 5 records, after saving 5 of them to lost.orders",
+                            "orders: truncates at least 5 records, after saving at least 5 of them to lost.orders",
+                            "an open transaction hides the records behind it",
                             "emptied and copied again in full: _schemas, prices",
                             "decode the saved records with the schemas in lost._schemas",
                             "left unchanged",

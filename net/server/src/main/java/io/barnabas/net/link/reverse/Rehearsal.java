@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.config.LostTopic;
 import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.kafka.PartitionEnds;
 import io.barnabas.net.link.message.ReverseMessages.Plan;
 import io.barnabas.net.link.message.ReverseMessages.PlannedTopic;
 import io.barnabas.net.link.reverse.rules.LogStarts;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
@@ -36,6 +38,7 @@ final class Rehearsal {
     private final MetadataImage image;
     private final List<TopicInfo> topics;
     private final Map<TopicPartition, Tail> tails = new ConcurrentHashMap<>();
+    private final Set<TopicPartition> partlyCounted = ConcurrentHashMap.newKeySet();
     private final Map<TopicPartition, LogStarts> starts = new ConcurrentHashMap<>();
     private volatile String failure = "counting takes more than " + TIMEOUT.toSeconds() + " s";
 
@@ -61,10 +64,17 @@ final class Rehearsal {
         ReverseMachine machine = steps.machine();
         List<TopicPartition> partitions =
                 topics.stream().flatMap(topic -> partitions(topic).stream()).toList();
+        Map<TopicPartition, Long> ends =
+                new PartitionEnds(broker).atLeaders(partitions).join();
         Thread thread = Thread.startVirtualThread(new FutureTask<>(() -> steps.forEach(partitions, partition -> {
             try {
                 starts.put(partition, machine.starts(partition));
-                tails.put(partition, machine.preview(partition));
+                Tail tail = machine.preview(partition);
+                tails.put(partition, tail);
+                if (tail.to() < ends.getOrDefault(partition, 0L)) {
+                    partlyCounted.add(partition);
+                    failure = "an open transaction hides the records behind it";
+                }
             } catch (IOException e) {
                 if (Thread.currentThread().isInterrupted()) {
                     throw e;
@@ -103,7 +113,9 @@ final class Rehearsal {
                 known.stream().mapToLong(Tail::records).sum(),
                 known.stream().mapToLong(Tail::lost).sum(),
                 LostTopic.name(image, topic.name()),
-                topic.partitions().size() - known.size());
+                (int) partitions(topic).stream()
+                        .filter(partition -> !tails.containsKey(partition) || partlyCounted.contains(partition))
+                        .count());
     }
 
     private List<String> notes() {
