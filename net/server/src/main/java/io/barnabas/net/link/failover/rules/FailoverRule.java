@@ -60,7 +60,7 @@ public record FailoverRule(
         losses.add("Transactions that span partitions may be incomplete here, because each partition is"
                 + " mirrored independently.");
         problems(false).forEach(losses::add);
-        if (before.state() == LinkStatus.State.PAUSED) {
+        if (before.state() == LinkStatus.State.PAUSED && outcome != Outcome.ALREADY_FAILED_OVER) {
             losses.add("The link is paused, so it may not know all topics that it has not mirrored.");
         }
         losses.addAll(otherSubjects());
