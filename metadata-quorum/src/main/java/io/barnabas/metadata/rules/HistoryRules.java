@@ -65,13 +65,12 @@ public final class HistoryRules {
                 .withHistory(new History(beginning.id(), image.history().registryId()));
     }
 
-    /** The registry skips ids in the batch that registers a context's first schema of this history. */
+    /**
+     * The registry skips ids in the batch that registers a context's first schema of this history. A new link counts too, since
+     * an operator can make its topics writable without a failover.
+     */
     static MetadataImage markRegistry(MetadataImage image, Beginning beginning) {
-        return switch (beginning.cause()) {
-            case HistoryCause.QuorumRecovery _, HistoryCause.Restore _, HistoryCause.Failover _ ->
-                image.withHistory(new History(image.history().firstProducerId(), beginning.id()));
-            case HistoryCause.Reverse _, HistoryCause.NewLink _ -> image;
-        };
+        return image.withHistory(new History(image.history().firstProducerId(), beginning.id()));
     }
 
     static MetadataImage skipNodeIds(MetadataImage image, Beginning beginning) {

@@ -67,7 +67,7 @@ class LinkRulesTest {
         long registry = image.history().registryId();
         accept(new LinkCommand.DeleteLink(ref("paris")));
         accept(HistoryRules.complete(image, reversing("back"), 2));
-        assertThat(image.history().registryId()).isNotZero().isEqualTo(registry);
+        assertThat(image.history().registryId()).isNotZero().isNotEqualTo(registry);
     }
 
     @Test
