@@ -17,16 +17,17 @@ public record Uploads(Map<String, List<Long>> ends) {
     /** A partition of the topic with an id. */
     public record Log(String topicId, int partition) {}
 
-    /** Returns the restored partitions that are known to have had more records at the time of a backup. */
+    /** Returns the restored partitions that had more records at the time of a backup, or whose end it did not know. */
     public Set<Log> behind(List<BackupEntry.Topic> backup) {
         Set<Log> behind = new HashSet<>();
         for (BackupEntry.Topic topic : backup) {
             List<Long> restored = ends.getOrDefault(topic.id(), List.of());
-            topic.highWatermarks().forEach((partition, highWatermark) -> {
-                if (partition < restored.size() && restored.get(partition) < highWatermark) {
+            long unknown = topic.directory().isEmpty() ? 0 : Long.MAX_VALUE;
+            for (int partition = 0; partition < Math.min(topic.partitions(), restored.size()); partition++) {
+                if (restored.get(partition) < topic.highWatermarks().getOrDefault(partition, unknown)) {
                     behind.add(new Log(topic.id(), partition));
                 }
-            });
+            }
         }
         return behind;
     }

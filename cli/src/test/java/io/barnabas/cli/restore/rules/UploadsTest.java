@@ -24,6 +24,11 @@ class UploadsTest {
     }
 
     @Test
+    void aPartitionThatHadNoLeaderIsBehind() {
+        assertThat(UPLOADS.behind(backup("out", Map.of(1, 9L)))).isEqualTo(FIRST);
+    }
+
+    @Test
     void anEarlierBackupIsSafeOnlyIfItKnowsTheHighWatermarkOrPrecedesTheTopic() {
         assertThat(UPLOADS.stillBehind(FIRST, backup("out", Map.of(0, 5L)))).isEmpty();
         assertThat(UPLOADS.stillBehind(FIRST, backup("another of its name", Map.of(0, 50L))))

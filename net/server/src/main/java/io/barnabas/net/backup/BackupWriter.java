@@ -85,10 +85,7 @@ final class BackupWriter {
         for (int attempt = 1; ; attempt++) {
             long timeMs = System.currentTimeMillis();
             BackupWriter writer = new BackupWriter(quorum.image(), quorum.groupRecords());
-            Encoded backup = writer.encode(
-                    term,
-                    timeMs,
-                    new PartitionEnds(broker).of(writer.uploadedPartitions()).join());
+            Encoded backup = writer.encode(term, timeMs, new PartitionEnds(broker));
             if (attempt == MAX_ATTEMPTS
                     || writer.uploadedTopics()
                             .allMatch(topic -> quorum.image().topic(topic.id()).isPresent())) {
@@ -97,17 +94,30 @@ final class BackupWriter {
         }
     }
 
-    private Encoded encode(long term, long timeMs, Map<TopicPartition, Long> highWatermarks) throws IOException {
+    private Encoded encode(long term, long timeMs, PartitionEnds ends) throws IOException {
         ByteString.Output buffer = ByteString.newOutput();
         try (BackupFormat.Writer writer = new BackupFormat.Writer(buffer, image.clusterId(), timeMs)) {
             if (image.has(FeatureLevels.Feature.HISTORIES)) {
                 writer.add(new BackupEntry.Origin(image.index()));
             }
-            Stream<BackupEntry> entries = Stream.concat(entriesOf(image, highWatermarks), positions());
-            // An iterator would gather each inner stream whole.
-            entries.forEach(entry -> add(writer, entry, buffer));
+            // An application commits after it has written, so only later high watermarks cover the output of these
+            // positions.
+            positions().forEach(entry -> add(writer, entry, buffer));
+            entriesOf(image, highWatermarks(ends)).forEach(entry -> add(writer, entry, buffer));
         }
         return new Encoded(image, new BackupName(timeMs, term, topicsHash()), buffer.toByteString());
+    }
+
+    /** A follower may be behind, so it counts only where no leader answers. */
+    private Map<TopicPartition, Long> highWatermarks(PartitionEnds ends) {
+        List<TopicPartition> partitions = uploadedPartitions();
+        Map<TopicPartition, Long> known =
+                new HashMap<>(ends.atLeaders(partitions).join());
+        known.putAll(ends.of(partitions.stream()
+                        .filter(partition -> !known.containsKey(partition))
+                        .toList())
+                .join());
+        return known;
     }
 
     /** Returns the entries that describe an image. */
