@@ -20,8 +20,8 @@ public final class CallerWatch implements AutoCloseable {
     private final long sinceNs;
 
     /** @throws IOException when the node's address cannot be bound */
-    public CallerWatch(RaftTransportConfig config, RecoveryGate gate) throws IOException {
-        transport = new RaftTransport(config, RaftTransport.NO_HOOK, new Refusing()).guardedBy(gate);
+    public CallerWatch(RaftTransportConfig config) throws IOException {
+        transport = new RaftTransport(config, RaftTransport.NO_HOOK, new Refusing()).guardedBy(new AnyEpoch());
         acceptor = new Acceptor(transport, transport.acquire(), (_, _) -> {
             throw new IllegalStateException("no connection is accepted");
         });
@@ -38,6 +38,22 @@ public final class CallerWatch implements AutoCloseable {
     public Map<Integer, Optional<String>> callers() throws InterruptedException {
         Thread.sleep(LISTENING.minusNanos(System.nanoTime() - sinceNs));
         return Map.copyOf(callers);
+    }
+
+    /** Lets callers of all histories through to {@link Refusing}, so that none learns of a recovery. */
+    private static final class AnyEpoch implements RecoveryGate {
+        @Override
+        public RecoveryEpoch own() {
+            return RecoveryEpoch.BLANK;
+        }
+
+        @Override
+        public boolean admits(RecoveryEpoch other) {
+            return true;
+        }
+
+        @Override
+        public void met(int node, RecoveryEpoch other) {}
     }
 
     private final class Refusing extends PeerPolicy {

@@ -61,7 +61,7 @@ record RecoveryCheck(RecoveryGate gate) {
         if (other.isEmpty()) {
             return Optional.of("its recovery epoch cannot be read");
         }
-        if (own.matches(other.get())) {
+        if (gate.admits(other.get())) {
             return Optional.empty();
         }
         if (node.matches("\\d{1,9}")) {

@@ -16,6 +16,11 @@ public interface RecoveryGate {
 
     RecoveryEpoch own();
 
+    /** Whether a node passes. One that does not is told {@link #own}, which may stop it. */
+    default boolean admits(RecoveryEpoch other) {
+        return own().matches(other);
+    }
+
     /**
      * A connection from or to a node of this cluster was refused for its epoch. Called for each attempt, on an event loop, and
      * must not block.

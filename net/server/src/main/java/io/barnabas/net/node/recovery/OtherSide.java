@@ -5,13 +5,11 @@ import io.barnabas.net.config.Voter;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.RaftSettings;
 import io.barnabas.net.raft.RecoveryEpoch;
-import io.barnabas.net.raft.RecoveryGate;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.apache.ratis.conf.RaftProperties;
 
 /**
@@ -31,9 +29,10 @@ record OtherSide(RecoveryEpoch epoch, Map<Integer, String> members) {
             NodePoll.ask(
                     Map.of(node.nodeId(), address),
                     raft,
-                    SurvivorSearch.transport(config, clusterId, new Gate(RecoveryEpoch.BLANK, heard::set)));
+                    SurvivorSearch.transport(
+                            config, clusterId, new FixedGate(RecoveryEpoch.BLANK, (_, named) -> heard.set(named))));
             RecoveryEpoch epoch = Objects.requireNonNull(heard.get());
-            Gate gate = new Gate(epoch.isRecovered() ? epoch : RecoveryEpoch.BLANK, _ -> {});
+            FixedGate gate = new FixedGate(epoch.isRecovered() ? epoch : RecoveryEpoch.BLANK);
             Map<Integer, String> members = new TreeMap<>(
                     NodePoll.members(node.nodeId(), address, raft, SurvivorSearch.transport(config, clusterId, gate)));
             members.put(node.nodeId(), address);
@@ -43,13 +42,6 @@ record OtherSide(RecoveryEpoch epoch, Map<Integer, String> members) {
                     e.getMessage() + ". Nothing was changed. The side that continues must be running, and --to must"
                             + " have the id and the Raft address of one of its nodes",
                     e);
-        }
-    }
-
-    private record Gate(RecoveryEpoch own, Consumer<RecoveryEpoch> heard) implements RecoveryGate {
-        @Override
-        public void met(int node, RecoveryEpoch other) {
-            heard.accept(other);
         }
     }
 }

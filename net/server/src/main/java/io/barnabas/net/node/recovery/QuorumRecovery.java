@@ -258,6 +258,7 @@ public final class QuorumRecovery implements AutoCloseable {
         }
         Map<Integer, String> addresses = new HashMap<>(found.addresses());
         addresses.put(config.nodeId(), config.raft().metadataAddress().toString());
+        search.catchUp(only(addresses, survey.survivors()));
         MetadataImage recovered = QuorumRecoveryRules.recover(
                 metadata.image(),
                 config.nodeId(),

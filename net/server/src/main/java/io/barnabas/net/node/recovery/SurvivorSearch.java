@@ -2,6 +2,7 @@ package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.NodePoll;
 import io.barnabas.metadata.rules.QuorumSurvey.Answer;
+import io.barnabas.net.health.rules.RecoveryFindings;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.NodeMemory;
 import io.barnabas.net.node.settings.RaftSettings;
@@ -20,17 +21,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the nodes that answer a survivor, with its certificate and in its recovery epoch. A node that is taken for lost is shut
- * out for good, so each is asked several times, at every address that is known for it.
+ * Finds the nodes that answer a survivor, with its certificate. A node that is taken for lost is shut out for good, so each is
+ * asked several times, at every address that is known for it.
+ *
+ * <p>A node that hears of another recovery epoch stops, restarts or reports it. The search therefore asks each node in that
+ * node's own epoch, and only {@link #catchUp} reveals the survivor's.
  */
-final class SurvivorSearch implements RecoveryGate {
-
+final class SurvivorSearch {
     private static final int ROUNDS = 3;
     private static final Duration PAUSE = Duration.ofMillis(200);
 
@@ -40,8 +41,6 @@ final class SurvivorSearch implements RecoveryGate {
     private final NodeConfig config;
     private final String clusterId;
     private final RecoveryEpoch own;
-    private final AtomicReference<@Nullable String> otherRecovery = new AtomicReference<>();
-    private final Set<Integer> restarting = ConcurrentHashMap.newKeySet();
 
     /** @param addresses where each node has answered, or else its most likely address */
     record Result(Map<Integer, Answer> answers, Map<Integer, String> addresses) {}
@@ -52,25 +51,28 @@ final class SurvivorSearch implements RecoveryGate {
         this.own = own;
     }
 
-    @Override
-    public RecoveryEpoch own() {
-        return own;
-    }
-
-    @Override
-    public void met(int node, RecoveryEpoch other) {
+    /** Refuses unless a running node is in the survivor's history, or would continue in it. */
+    private void requireSameSide(int node, RecoveryEpoch other) throws IOException {
         Claim onThisNode = other.claimOn(config.nodeId(), own);
         Claim onOther = own.claimOn(node, other);
-        if (onThisNode == Claim.CONTINUES) {
-            otherRecovery.set("node " + node + " reports that the cluster has already completed " + other
-                    + ", and this node is one of the survivors: start this node");
-        } else if (onThisNode == Claim.EXCLUDED) {
-            otherRecovery.set(NodeRecovery.shutOut(config.nodeId(), other));
-        } else if (onOther == Claim.NONE) {
-            otherRecovery.set(NodeRecovery.rivalry(node, other, own));
-        } else if (onOther == Claim.CONTINUES) {
-            restarting.add(node);
+        if (own.matches(other) || onOther == Claim.CONTINUES) {
+            return;
         }
+        if (onOther == Claim.EXCLUDED) {
+            throw new IOException("node " + node + " is running, although " + own
+                    + " has excluded it, and may have accepted records since."
+                    + " Nothing was changed. To continue with its side, do not start this node, but run"
+                    + " 'barnabas quorum rejoin' here. Otherwise stop the excluded nodes, and run the command again; see "
+                    + RecoveryFindings.RIVALS_PAGE);
+        }
+        throw new IOException(
+                switch (onThisNode) {
+                    case CONTINUES ->
+                        "node " + node + " reports that the cluster has already completed " + other
+                                + ", and this node is one of the survivors: start this node";
+                    case EXCLUDED -> NodeRecovery.shutOut(config.nodeId(), other);
+                    case NONE -> NodeRecovery.rivalry(node, other, own);
+                });
     }
 
     /** Returns a transport that dials only the addresses that it is given, and does not claim to be the node's process. */
@@ -86,7 +88,7 @@ final class SurvivorSearch implements RecoveryGate {
 
     /** Begins to listen at the address of the stopped node. */
     CallerWatch listen() throws IOException {
-        return new CallerWatch(settings(config, clusterId), this);
+        return new CallerWatch(settings(config, clusterId));
     }
 
     /** Asks the remembered nodes and those that call this one, which may have joined or moved since it stopped. */
@@ -104,15 +106,7 @@ final class SurvivorSearch implements RecoveryGate {
                             unreached,
                             (answer, _) -> answer instanceof Answer.Silent && !mayRun(answer) ? unreached : answer);
         }
-        requireNoOtherRecovery();
         return found;
-    }
-
-    private void requireNoOtherRecovery() throws IOException {
-        String refusal = otherRecovery.get();
-        if (refusal != null) {
-            throw new IOException(refusal);
-        }
     }
 
     /** Whether a node gave no answer although a process is at its address: a frozen one, or one with which TLS fails. */
@@ -124,24 +118,18 @@ final class SurvivorSearch implements RecoveryGate {
      * Asks all nodes.
      *
      * @param places the Raft addresses of nodes by different sources, the most likely first
-     * @throws IOException when a node belongs to a recovery that this one has missed
+     * @throws IOException when a node belongs to another side of a recovery
      */
     Result ask(List<Map<Integer, String>> places) throws IOException, InterruptedException {
-        Parameters transport = transport(config, clusterId, this);
         Map<Integer, String> likely = new TreeMap<>();
         places.reversed().forEach(likely::putAll);
         Result found = new Result(new TreeMap<>(), new TreeMap<>(likely));
-        long deadline = System.nanoTime() + RESTART_TIMEOUT.toNanos();
         Map<Integer, String> silent = new HashMap<>(likely);
-        for (int round = 0; !silent.isEmpty(); round++) {
-            if (round >= Math.max(ROUNDS, places.size())
-                    && (silent.keySet().stream().noneMatch(restarting::contains) || System.nanoTime() - deadline > 0)) {
-                break;
-            }
+        for (int round = 0; !silent.isEmpty() && round < Math.max(ROUNDS, places.size()); round++) {
             Thread.sleep(round == 0 ? Duration.ZERO : PAUSE);
             Map<Integer, String> asked = new HashMap<>(silent);
             asked.replaceAll(places.get(round % places.size())::getOrDefault);
-            NodePoll.ask(asked, RaftSettings.metadata(config.raft()), transport).forEach((node, answer) -> {
+            askInTheirEpochs(asked).forEach((node, answer) -> {
                 if (answer instanceof Answer.Silent) {
                     found.answers().merge(node, answer, (first, next) -> mayRun(next) ? next : first);
                 } else {
@@ -150,8 +138,48 @@ final class SurvivorSearch implements RecoveryGate {
                     silent.remove(node);
                 }
             });
-            requireNoOtherRecovery();
         }
         return found;
+    }
+
+    private Map<Integer, Answer> askInTheirEpochs(Map<Integer, String> addresses) throws IOException {
+        // A recovered node refuses a blank one, and names its epoch. Any other node answers.
+        Map<Integer, RecoveryEpoch> named = new ConcurrentHashMap<>();
+        Map<Integer, Answer> answers = new TreeMap<>(poll(addresses, new FixedGate(RecoveryEpoch.BLANK, named::put)));
+        for (Map.Entry<Integer, Answer> answer : answers.entrySet()) {
+            int node = answer.getKey();
+            if (named.containsKey(node) || answer.getValue() instanceof Answer.Holds) {
+                requireSameSide(node, named.getOrDefault(node, RecoveryEpoch.NONE));
+            }
+        }
+        for (RecoveryEpoch epoch : Set.copyOf(named.values())) {
+            Map<Integer, String> inEpoch = new HashMap<>(addresses);
+            inEpoch.keySet().removeIf(node -> !epoch.equals(named.get(node)));
+            answers.putAll(poll(inEpoch, new FixedGate(epoch)));
+        }
+        return answers;
+    }
+
+    /**
+     * Has the nodes that missed the survivor's last recovery restart in it, since a node that misses a whole history is excluded.
+     * Call this only after the operator's confirmation.
+     */
+    void catchUp(Map<Integer, String> survivors) throws IOException, InterruptedException {
+        Map<Integer, String> behind = new TreeMap<>(survivors);
+        behind.remove(config.nodeId());
+        long deadline = System.nanoTime() + RESTART_TIMEOUT.toNanos();
+        while (own.isRecovered() && !behind.isEmpty()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException("the nodes " + behind.keySet() + " have not restarted after " + own
+                        + ". Check their logs, and run the command again");
+            }
+            Thread.sleep(PAUSE);
+            Map<Integer, Answer> answers = poll(behind, new FixedGate(own));
+            behind.keySet().removeIf(node -> !(answers.get(node) instanceof Answer.Silent));
+        }
+    }
+
+    private Map<Integer, Answer> poll(Map<Integer, String> addresses, RecoveryGate gate) throws IOException {
+        return NodePoll.ask(addresses, RaftSettings.metadata(config.raft()), transport(config, clusterId, gate));
     }
 }
