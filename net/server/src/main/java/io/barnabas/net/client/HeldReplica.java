@@ -13,10 +13,11 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * A replica that a node has, whether the metadata lists it or not. In the response to a request for {@link ReplicaRemains},
- * the tagged field 10099 has the two halves of its partition id, and its incarnation.
+ * the tagged field 10099 has the two halves of its partition id, its incarnation, and its start offset.
  *
  * @param name the partition's name as the replica has stored it, such as {@code orders:0}
  * @param incarnation negative if the node has lost its record of it
+ * @param startOffset the first offset on the replica's disk
  * @param committedOffset the high watermark that the replica knows
  * @param offlineDirectory the replica's log directory, if that is offline
  */
@@ -26,6 +27,7 @@ public record HeldReplica(
         String name,
         long incarnation,
         ReplicaRemains remains,
+        long startOffset,
         long committedOffset,
         Optional<String> offlineDirectory) {
 
@@ -37,13 +39,14 @@ public record HeldReplica(
     }
 
     /** Adds a replica's identity to its description. */
-    public static void addTo(DescribeLogDirsPartition described, UUID partitionId, long incarnation) {
+    public static void addTo(DescribeLogDirsPartition described, UUID partitionId, long incarnation, long startOffset) {
         new TaggedFields(described.unknownTaggedFields())
                 .add(
                         IDENTITY_TAG,
                         partitionId.getMostSignificantBits(),
                         partitionId.getLeastSignificantBits(),
-                        incarnation);
+                        incarnation,
+                        startOffset);
     }
 
     /** Returns the replicas in a node's response. */
@@ -64,7 +67,7 @@ public record HeldReplica(
     private static HeldReplica of(
             int node, String topic, DescribeLogDirsPartition described, Optional<String> offline) {
         LongBuffer identity = new TaggedFields(described.unknownTaggedFields())
-                .numbers(IDENTITY_TAG, 3)
+                .numbers(IDENTITY_TAG, 4)
                 .orElseThrow(() -> new IllegalStateException("node " + node + " runs an earlier release; upgrade it"));
         ReplicaRemains remains = ReplicaRemains.of(described);
         return new HeldReplica(
@@ -73,6 +76,7 @@ public record HeldReplica(
                 topic + ":" + described.partitionIndex(),
                 identity.get(2),
                 remains,
+                identity.get(3),
                 remains.works() ? remains.end().offset() - Math.max(0, described.offsetLag()) : 0,
                 offline);
     }

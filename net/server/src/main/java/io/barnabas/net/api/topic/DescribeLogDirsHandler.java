@@ -93,7 +93,11 @@ public final class DescribeLogDirsHandler
                                     DescribeLogDirsPartition described = describe(replica, context.apiVersion());
                                     if (isSurvey) {
                                         UUID id = replica.partitionId();
-                                        HeldReplica.addTo(described, id, incarnations.getOrDefault(id, -1L));
+                                        HeldReplica.addTo(
+                                                described,
+                                                id,
+                                                incarnations.getOrDefault(id, -1L),
+                                                replica.offsets().localStartOffset());
                                     }
                                     topic(topics, result, replica).partitions().add(described);
                                 },

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** Brings the partitions back after a recovery of the quorum, and compares what they serve with what the survivors held. */
@@ -53,6 +54,7 @@ final class PartitionRecovery {
 
     private final Set<Loss> losses = new LinkedHashSet<>();
     private final Set<UUID> chosenTwice = new HashSet<>();
+    private final Set<TopicPartition> repaired = new HashSet<>();
 
     /**
      * The state of the partitions in the end.
@@ -98,7 +100,15 @@ final class PartitionRecovery {
             throws InterruptedException, ExecutionException {
         election.choose(partitionIds, held).forEach((partition, choice) -> {
             choices.putIfAbsent(partition, choice);
-            choice.loss().filter(losses::add).map(Loss::sentence).ifPresent(progress::did);
+            Stream.concat(choice.loss().stream(), choice.missingStart().stream())
+                    .filter(losses::add)
+                    .map(Loss::sentence)
+                    .forEach(progress::did);
+            if (image().partition(choice.continuation().topicId(), partition.partition())
+                    .filter(PartitionInfo::needsRepairFromBucket)
+                    .isPresent()) {
+                repaired.add(partition);
+            }
         });
     }
 
@@ -128,6 +138,8 @@ final class PartitionRecovery {
                         Loss.Extent.HELD,
                         name + " ends at offset " + end + ", but a survivor held records up to offset "
                                 + heldEnd(partition) + "; see 'barnabas set-aside list'"));
+            } else if (repaired.contains(partition) && end > heldEnd(partition)) {
+                progress.did(name + " was refilled from the remote storage, and now ends at offset " + end);
             }
         }
         return new Result(ends, failures, all);

@@ -22,10 +22,15 @@ import java.util.stream.Collectors;
  * part, since the disks may be newer than the metadata.
  *
  * @param heldEnd the offset up to which the partition has to serve records afterwards
+ * @param missingStart the oldest records, if the chosen replica lacks some that another survivor holds
  * @param offlineDirectory an offline log directory with a replica of the partition, and its node
  */
 public record PartitionChoice(
-        Continuation continuation, long heldEnd, Optional<Loss> loss, Optional<String> offlineDirectory) {
+        Continuation continuation,
+        long heldEnd,
+        Optional<Loss> loss,
+        Optional<Loss> missingStart,
+        Optional<String> offlineDirectory) {
 
     /**
      * Chooses for a partition.
@@ -42,12 +47,21 @@ public record PartitionChoice(
                             topic.id(), partition.partition(), Kind.SALVAGE, new ReplicaName(self, 0), List.of()),
                     0,
                     Optional.of(new Loss(name, Loss.Extent.ANY, name + " has no surviving replica")),
+                    Optional.empty(),
                     Optional.empty());
         }
         List<HeldReplica> candidates = candidates(partition, held, survivingIndex);
         HeldReplica best = best(partition, candidates);
         Kind kind = kind(partition, candidates, best, survivingIndex);
+        List<HeldReplica> older = candidates.stream()
+                .filter(replica -> kind != Kind.POSTPONED && hasOlderRecords(topic, replica, best))
+                .toList();
         List<Integer> holders = candidates.stream()
+                // A follower erases what its leader lacks. A replica that is left out is set aside instead.
+                .filter(replica -> !older.contains(replica))
+                .filter(replica -> kind == Kind.POSTPONED
+                        || committedEnd(partition, replica)
+                                <= best.remains().end().offset())
                 .filter(replica -> isListed(partition, replica))
                 .filter(replica -> replica.remains().works() || isOffline(replica) || kind == Kind.POSTPONED)
                 .map(HeldReplica::node)
@@ -56,6 +70,9 @@ public record PartitionChoice(
                 new Continuation(topic.id(), partition.partition(), kind, nameOf(best), holders),
                 heldEnd(partition, candidates, best),
                 loss(name, kind, best),
+                older.stream()
+                        .min(Comparator.comparingLong(HeldReplica::startOffset))
+                        .map(oldest -> startLoss(name, oldest, best)),
                 candidates.stream()
                         .flatMap(replica ->
                                 replica.offlineDirectory().map(path -> path + " of node " + replica.node()).stream())
@@ -124,12 +141,36 @@ public record PartitionChoice(
     }
 
     private static long heldEnd(PartitionInfo partition, List<HeldReplica> candidates, HeldReplica best) {
-        long committed =
-                candidates.stream().mapToLong(HeldReplica::committedOffset).reduce(0, Math::max);
-        // The other replicas may have missed the truncation of a reverse.
-        return Math.max(
-                best.remains().end().offset(),
-                partition.truncations().stream().mapToLong(Truncation::offset).reduce(committed, Math::min));
+        return candidates.stream()
+                .mapToLong(replica -> committedEnd(partition, replica))
+                .reduce(best.remains().end().offset(), Math::max);
+    }
+
+    /** A replica may have missed the truncation of a reverse. */
+    private static long committedEnd(PartitionInfo partition, HeldReplica replica) {
+        return partition.truncations().stream()
+                .mapToLong(Truncation::offset)
+                .reduce(replica.committedOffset(), Math::min);
+    }
+
+    /** The chosen replica may have uploaded its oldest records under a lost setting, which looks the same as their expiry. */
+    private static boolean hasOlderRecords(TopicInfo topic, HeldReplica replica, HeldReplica best) {
+        boolean isTiered = Boolean.parseBoolean(
+                topic.configs().getOrDefault("remote.storage.enable", "").strip());
+        return !isTiered
+                && replica.remains().works()
+                && replica.startOffset()
+                        < Math.min(best.startOffset(), replica.remains().end().offset());
+    }
+
+    private static Loss startLoss(String name, HeldReplica oldest, HeldReplica best) {
+        return new Loss(
+                name,
+                Loss.Extent.HELD,
+                name + " starts at offset " + best.startOffset() + ", but node " + oldest.node()
+                        + " held records from offset " + oldest.startOffset()
+                        + ". They have expired, were trimmed, or were uploaded under settings that are lost."
+                        + " That node's replica is set aside; see 'barnabas set-aside list'");
     }
 
     private static Optional<Loss> loss(String name, Kind kind, HeldReplica best) {

@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.Continuation.Kind;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.Outcome;
+import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ReplicaName;
 import io.barnabas.net.client.HeldReplica;
@@ -56,9 +57,14 @@ class PartitionChoiceTest {
     }
 
     private static HeldReplica working(int node, long incarnation, int epoch, long end) {
+        return working(node, incarnation, epoch, 0, end);
+    }
+
+    private static HeldReplica working(int node, long incarnation, int epoch, long start, long end) {
         return described(
                 node,
                 incarnation,
+                start,
                 new ReplicaCondition(
                         Optional.empty(), Optional.empty(), Optional.of(new ReplicaCondition.End(epoch, end)), 0),
                 Errors.NONE);
@@ -68,14 +74,16 @@ class PartitionChoiceTest {
         return described(
                 node,
                 LISTED,
+                0,
                 new ReplicaCondition(Optional.of("I/O error"), Optional.empty(), Optional.empty(), 0),
                 ofDirectory);
     }
 
-    private static HeldReplica described(int node, long incarnation, ReplicaCondition condition, Errors ofDirectory) {
+    private static HeldReplica described(
+            int node, long incarnation, long start, ReplicaCondition condition, Errors ofDirectory) {
         DescribeLogDirsPartition partition = new DescribeLogDirsPartition();
         condition.addTo(partition, ReplicaCondition.FIRST_VERSION);
-        HeldReplica.addTo(partition, TOPIC, incarnation);
+        HeldReplica.addTo(partition, TOPIC, incarnation, start);
         DescribeLogDirsResult directory = new DescribeLogDirsResult()
                 .setLogDir("/second")
                 .setErrorCode(ofDirectory.code())
@@ -118,5 +126,26 @@ class PartitionChoiceTest {
         PartitionChoice choice = choose(working(1, LISTED, 2, 5), working(2, LISTED, 1, 9));
         assertThat(choice.continuation().chosen().node()).isEqualTo(1);
         assertThat(choice.heldEnd()).isEqualTo(9);
+        assertThat(choice.continuation().holders())
+                .as("node 2 sets its replica aside")
+                .containsExactly(1);
+    }
+
+    @Test
+    void aReplicaWithOlderRecordsIsSetAsideAndReportedUnlessTheTopicIsTiered() {
+        HeldReplica[] held = {
+            working(1, LISTED, 1, 0, 1_000), working(2, LISTED, 2, 1_000, 1_001), working(3, LISTED, 1, 0, 0)
+        };
+
+        assertThat(choose(held).continuation().holders()).containsExactly(2, 3);
+        Loss loss = choose(held).missingStart().orElseThrow();
+        assertThat(loss.extent()).isEqualTo(Loss.Extent.HELD);
+        assertThat(loss.sentence())
+                .startsWith("orders:0 starts at offset 1000, but node 1 held records from offset 0.");
+
+        apply(new MetadataCommand.AlterConfigs(
+                new ConfigResource.Topic("orders"), Map.of("remote.storage.enable", "true"), List.of()));
+        assertThat(choose(held).continuation().holders()).containsExactly(1, 2, 3);
+        assertThat(choose(held).missingStart()).isEmpty();
     }
 }

@@ -272,7 +272,8 @@ final class RecoverySimulation {
                 ? Optional.empty()
                 : Optional.of(new ReplicaCondition.End(log.getLast().epoch(), log.size()));
         ReplicaRemains remains = ReplicaRemains.of(new ReplicaCondition(Optional.empty(), Optional.empty(), end, 0));
-        return new HeldReplica(node, TOPIC, "orders:0", replica.incarnation(), remains, log.size(), Optional.empty());
+        return new HeldReplica(
+                node, TOPIC, "orders:0", replica.incarnation(), remains, 0, log.size(), Optional.empty());
     }
 
     /** Any majority of the members may elect the leader. A member that its node does not have is created empty. */
