@@ -189,7 +189,11 @@ final class QuorumRecoverCommand implements Runnable {
         if (!progress.failures.isEmpty()) {
             throw new CommandFailedException("the metadata quorum is recovered, but " + progress.failures.size()
                     + " of " + Counts.of(progress.partitions, "partition") + " cannot commit. Start node "
-                    + node.nodeId() + ", then run 'barnabas status' to see what to do");
+                    + node.nodeId()
+                    + ", then run 'barnabas status' to see what to do. Groups may have read beyond the ends of"
+                    + " these partitions, and would skip new records. Keep their producers and consumers stopped"
+                    + " until the partitions are back, and reset each offset that 'barnabas group describe' shows"
+                    + " beyond the end");
         }
         if (!unannounced.isEmpty()) {
             throw new CommandFailedException("the recovery is finished, but the partitions listed above may lack more"

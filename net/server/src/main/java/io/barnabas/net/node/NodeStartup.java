@@ -22,6 +22,7 @@ import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.data.FileNeeds;
 import io.barnabas.net.node.data.FirstUsers;
+import io.barnabas.net.node.recovery.GroupRewind;
 import io.barnabas.net.node.recovery.NodeRecovery;
 import io.barnabas.net.node.recovery.RecoveryFinisher;
 import io.barnabas.net.node.recovery.RecoveryProgress;
@@ -180,6 +181,8 @@ final class NodeStartup {
             await(finisher.chosen());
             cluster.startDuties(broker, readiness, topics, control);
             await(finisher.finished());
+        } else {
+            new GroupRewind(broker).limitToReturnedLogs();
         }
         clients.openListeners(listeners);
         LOG.info(
