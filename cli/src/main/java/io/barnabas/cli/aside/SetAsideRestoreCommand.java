@@ -80,7 +80,8 @@ final class SetAsideRestoreCommand implements Runnable {
     @Option(
             names = "--replication-factor",
             paramLabel = "N",
-            description = "The number of replicas of each partition (default: the cluster's default).")
+            description =
+                    "The number of replicas of each partition (default: the cluster's default, at most one per node).")
     private @Nullable Short replicas;
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 
 /**
@@ -155,6 +157,34 @@ final class RestoredTopics {
 
     private void create(List<Plan.Topic> topics, boolean canTier, boolean validateOnly) {
         int nodes = target.nodes().size();
+        try {
+            create(topics, topic -> newTopic(topic, replicas(topic, nodes), canTier, validateOnly), validateOnly);
+        } catch (CommandFailedException e) {
+            // Reading the default replication factor beforehand would need a permission on the cluster.
+            if (!e.isCausedBy(InvalidReplicationFactorException.class)
+                    || request.replicationFactor().isPresent()) {
+                throw e;
+            }
+            create(
+                    topics,
+                    topic -> newTopic(
+                            topic, replicas(topic, nodes).or(() -> Optional.of((short) nodes)), canTier, validateOnly),
+                    validateOnly);
+            if (!validateOnly) {
+                notes.add("the cluster has only " + Counts.of(nodes, "node")
+                        + ", so restored topics get fewer replicas than default.replication.factor");
+            }
+        }
+    }
+
+    /** Returns a copy's replication factor; empty for the cluster's default. */
+    private Optional<Short> replicas(Plan.Topic topic, int nodes) {
+        return request.replicationFactor()
+                .or(() -> Optional.of((short) Math.min(topic.stored().entry().replicationFactor(), nodes))
+                        .filter(known -> known > 0));
+    }
+
+    private void create(List<Plan.Topic> topics, Function<Plan.Topic, NewTopic> newTopic, boolean validateOnly) {
         for (List<Plan.Topic> page : Target.pages(topics)) {
             target.retries().call(() -> {
                 Map<String, Map<String, String>> present = present(page);
@@ -162,7 +192,7 @@ final class RestoredTopics {
                         .createTopics(
                                 page.stream()
                                         .filter(topic -> !present.containsKey(topic.name()))
-                                        .map(topic -> newTopic(topic, nodes, canTier, validateOnly))
+                                        .map(newTopic)
                                         .toList(),
                                 new CreateTopicsOptions().validateOnly(validateOnly));
                 created.values().forEach(this::awaitCreation);
@@ -223,16 +253,13 @@ final class RestoredTopics {
         }
     }
 
-    private NewTopic newTopic(Plan.Topic topic, int nodes, boolean canTier, boolean validateOnly) {
+    private NewTopic newTopic(Plan.Topic topic, Optional<Short> replicas, boolean canTier, boolean validateOnly) {
         // A whole cluster's defaults are restored only after the validation.
         Map<String, String> settings = new HashMap<>(validateOnly ? topic.inForce() : topic.settings());
         settings.put(Copies.FOLLOWS, topic.mark().toString());
         if (!canTier) {
             settings.remove(TIERED);
         }
-        Optional<Short> replicas = request.replicationFactor()
-                .or(() -> Optional.of((short) Math.min(topic.stored().entry().replicationFactor(), nodes))
-                        .filter(known -> known > 0));
         return new NewTopic(topic.name(), Optional.of(topic.partitions()), replicas).configs(settings);
     }
 

@@ -56,6 +56,7 @@ final class OneNode implements AutoCloseable {
 
     private io.barnabas.net.node.Node node;
     private Admin admin;
+    private int defaultReplicas = 1;
 
     OneNode(Path directory, boolean hasAuthorizer) throws Exception {
         this.directory = directory;
@@ -80,7 +81,7 @@ final class OneNode implements AutoCloseable {
                 "http.listener",
                 address(5),
                 "default.replication.factor",
-                "1",
+                Integer.toString(defaultReplicas),
                 "group.initial.rebalance.delay.ms",
                 "0",
                 "log.cleaner.backoff.ms",
@@ -90,6 +91,11 @@ final class OneNode implements AutoCloseable {
             settings.put("super.users", "User:ANONYMOUS;User:root");
         }
         return NodeConfig.of(directory, settings);
+    }
+
+    /** Applies from the next start on. */
+    void setDefaultReplicas(int count) {
+        defaultReplicas = count;
     }
 
     void start(boolean hasAuthorizer) throws Exception {

@@ -76,6 +76,7 @@ class SetAsideRestoreTest {
         FileTree.delete(journaled.resolve("log"));
         unwanted = setAside("twice", 4, 0);
         setAside("twice", 5, 1);
+        node.setDefaultReplicas(3);
         node.start(true);
     }
 
@@ -153,7 +154,8 @@ class SetAsideRestoreTest {
     @Test
     void restoresAllPartitionsFromTheirBestLogs() throws Exception {
         assertThat(run(1, "restore whole --as orders")).contains("already has topic orders");
-        assertThat(run(0, "restore whole")).contains("Restored 8 records");
+        assertThat(run(1, "restore whole --replication-factor 2")).contains("cannot be created");
+        assertThat(run(0, "restore whole")).contains("Restored 8 records", "the cluster has only 1 node");
 
         assertThat(node.read(new TopicPartition("whole", 0))).isEqualTo(committed);
         assertThat(node.read(new TopicPartition("whole", 1))).isEmpty();
