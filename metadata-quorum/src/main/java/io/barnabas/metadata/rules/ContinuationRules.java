@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,13 +27,12 @@ final class ContinuationRules {
         if (!RecoveryState.of(image).isUnfinished()) {
             return new Outcome.Refused(Refusal.INVALID_REQUEST, "no recovery of the metadata quorum is in progress");
         }
-        Map<UUID, Set<Integer>> incomplete = command.partitions().stream()
-                .filter(choice -> choice.kind() != Kind.MAJORITY)
-                .collect(Collectors.groupingBy(
-                        Continuation::topicId, Collectors.mapping(Continuation::partition, Collectors.toSet())));
         MetadataImage next = image.withConfigs(
                 RecoveryState.RESOURCE,
-                RecoveryState.of(image).withIncomplete(incomplete).values());
+                RecoveryState.of(image)
+                        .withIncomplete(partitions(command, kind -> kind != Kind.MAJORITY))
+                        .withSalvaged(partitions(command, kind -> kind == Kind.SALVAGE))
+                        .values());
         for (Continuation choice : command.partitions()) {
             Optional<PartitionInfo> partition = next.partition(choice.topicId(), choice.partition());
             if (partition.isPresent() && image.node(choice.chosen().node()).isPresent()) {
@@ -40,6 +40,14 @@ final class ContinuationRules {
             }
         }
         return new Outcome.Changed(next, new CommandReply.Done());
+    }
+
+    private static Map<UUID, Set<Integer>> partitions(
+            MetadataCommand.ContinuePartitions command, Predicate<Kind> isWanted) {
+        return command.partitions().stream()
+                .filter(choice -> isWanted.test(choice.kind()))
+                .collect(Collectors.groupingBy(
+                        Continuation::topicId, Collectors.mapping(Continuation::partition, Collectors.toSet())));
     }
 
     private static PartitionInfo continued(

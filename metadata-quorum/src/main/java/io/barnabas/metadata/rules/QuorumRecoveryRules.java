@@ -82,6 +82,7 @@ public final class QuorumRecoveryRules {
                                         allShutOut,
                                         factors)
                                 .withIncomplete(earlier.incomplete())
+                                .withSalvaged(earlier.salvaged())
                                 .values());
         return imageOf(MetadataRules.apply(
                 next, new MetadataCommand.BeginHistory(seed, new HistoryCause.QuorumRecovery(self)), index));

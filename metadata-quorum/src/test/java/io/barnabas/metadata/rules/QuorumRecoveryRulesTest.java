@@ -152,6 +152,20 @@ class QuorumRecoveryRulesTest {
     }
 
     @Test
+    void aRepeatedRecoveryRemembersThatAPartitionHadNoIntactReplica() {
+        create(1, 3, 4);
+        recover();
+        choose(Kind.SALVAGE, nameOn(1));
+
+        image = QuorumRecoveryRules.recover(image, 1, Map.of(1, "a"), Map.of(), 2 * INDEX, 2);
+
+        RecoveryState state = RecoveryState.of(image);
+        assertThat(state.salvaged()).containsOnly(Map.entry(TOPIC, Set.of(0)));
+        apply(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, Map.of(), state.keysOfUnfinished()));
+        assertThat(RecoveryState.of(image).salvaged()).isEmpty();
+    }
+
+    @Test
     void aRepeatedRecoveryRemembersTheReplicationFactorAndWhoWasShutOut() {
         create(1, 3, 4);
         recover();

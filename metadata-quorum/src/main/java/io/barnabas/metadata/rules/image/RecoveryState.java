@@ -30,6 +30,7 @@ public record RecoveryState(Map<String, String> values) {
     private static final String RETURNED = "returned.";
     private static final String RIVAL = "rival.";
     private static final String INCOMPLETE = "incomplete.";
+    private static final String SALVAGED = "salvaged.";
     private static final String SURVIVING_INDEX = "surviving.index";
 
     public RecoveryState {
@@ -102,18 +103,36 @@ public record RecoveryState(Map<String, String> values) {
      * complete to a repeated recovery.
      */
     public SortedMap<UUID, Set<Integer>> incomplete() {
+        return partitions(INCOMPLETE);
+    }
+
+    /** Those of the {@link #incomplete} partitions that had no intact replica. */
+    public SortedMap<UUID, Set<Integer>> salvaged() {
+        return partitions(SALVAGED);
+    }
+
+    private SortedMap<UUID, Set<Integer>> partitions(String prefix) {
         return section(
-                INCOMPLETE,
+                prefix,
                 UUID::fromString,
                 numbers -> Stream.of(numbers.split(",")).map(Integer::valueOf).collect(Collectors.toSet()));
     }
 
     /** Returns this state with more {@link #incomplete} partitions. */
     public RecoveryState withIncomplete(Map<UUID, Set<Integer>> more) {
-        Map<UUID, Set<Integer>> known = incomplete();
+        return with(INCOMPLETE, more);
+    }
+
+    /** Returns this state with more {@link #salvaged} partitions. */
+    public RecoveryState withSalvaged(Map<UUID, Set<Integer>> more) {
+        return with(SALVAGED, more);
+    }
+
+    private RecoveryState with(String prefix, Map<UUID, Set<Integer>> more) {
+        Map<UUID, Set<Integer>> known = partitions(prefix);
         Map<String, String> next = new HashMap<>(values);
         more.forEach((topic, numbers) -> next.put(
-                INCOMPLETE + topic,
+                prefix + topic,
                 Stream.concat(known.getOrDefault(topic, Set.of()).stream(), numbers.stream())
                         .distinct()
                         .sorted()
@@ -152,7 +171,7 @@ public record RecoveryState(Map<String, String> values) {
     /** Returns the keys to unset when the recovery is finished. */
     public List<String> keysOfUnfinished() {
         return values.keySet().stream()
-                .filter(key -> Stream.of(FINISHING_NODE, SURVIVING_INDEX, SURVIVOR, FACTOR, INCOMPLETE)
+                .filter(key -> Stream.of(FINISHING_NODE, SURVIVING_INDEX, SURVIVOR, FACTOR, INCOMPLETE, SALVAGED)
                         .anyMatch(key::startsWith))
                 .sorted()
                 .toList();

@@ -216,6 +216,7 @@ public final class QuorumRecovery implements AutoCloseable {
         Set<Integer> others = new TreeSet<>(survivors);
         others.remove(config.nodeId());
         Map<UUID, Set<Integer>> incomplete = RecoveryState.of(image).incomplete();
+        Map<UUID, Set<Integer>> salvaged = RecoveryState.of(image).salvaged();
         int complete = 0;
         List<String> minority = new ArrayList<>();
         List<String> withoutReplica = new ArrayList<>();
@@ -224,7 +225,9 @@ public final class QuorumRecovery implements AutoCloseable {
                 UUID id = PartitionIds.of(topic.id(), partition.partition());
                 Fate fate = QuorumRecoveryRules.fate(partition, unreachable.contains(id) ? others : survivors);
                 String name = topic.name() + ":" + partition.partition();
-                if (fate == Fate.COMPLETE
+                if (salvaged.getOrDefault(topic.id(), Set.of()).contains(partition.partition())) {
+                    withoutReplica.add(name);
+                } else if (fate == Fate.COMPLETE
                         && !incomplete.getOrDefault(topic.id(), Set.of()).contains(partition.partition())) {
                     complete++;
                 } else if (fate != Fate.NO_REPLICA || onDisk.contains(id)) {
