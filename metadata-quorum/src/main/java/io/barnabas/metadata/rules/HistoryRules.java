@@ -6,8 +6,10 @@ import io.barnabas.metadata.rules.image.History;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.StorageGenerations;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,6 +22,9 @@ public final class HistoryRules {
 
     /** Clients ignore a leader whose epoch is below one that they have seen. */
     private static final int SKIPPED_LEADER_EPOCHS = 10_000;
+
+    /** Up to this many more are skipped. Only epochs tell the records of two recoveries apart in a shared bucket. */
+    private static final int RANDOM_LEADER_EPOCHS = 1_000_000;
 
     /** @param id random, positive and below 2^53, so that it is exact as a number in JSON */
     record Beginning(HistoryCause cause, long id, long index) {}
@@ -91,18 +96,50 @@ public final class HistoryRules {
     static MetadataImage skipLeaderEpochs(MetadataImage image, Beginning beginning) {
         MetadataImage next = image;
         if (beginning.cause() instanceof HistoryCause.QuorumRecovery(int node)) {
+            int skip = SKIPPED_LEADER_EPOCHS + Math.floorMod(beginning.id(), RANDOM_LEADER_EPOCHS);
             for (TopicInfo topic : image.topics().values()) {
                 for (PartitionInfo partition : topic.partitions()) {
-                    next = next.withPartition(topic.id(), skipped(partition, node, beginning.index()));
+                    next = next.withPartition(
+                            topic.id(), skipped(partition, node, partition.leaderEpoch() + skip, beginning.index()));
                 }
             }
         }
         return next;
     }
 
+    static MetadataImage moveStorageDirectories(MetadataImage image, Beginning beginning) {
+        MetadataImage next = image;
+        if (beginning.cause() instanceof HistoryCause.QuorumRecovery) {
+            Map<String, String> generation =
+                    Map.of(StorageGenerations.KEY, StorageGenerations.afterRecovery(beginning.id(), beginning.index()));
+            for (TopicInfo topic : image.topics().values()) {
+                if (!TieredLogRules.mayBeUploaded(topic)) {
+                    next = next.withTopic(topic.withConfigs(generation, List.of()));
+                }
+            }
+        }
+        return next;
+    }
+
+    /**
+     * Returns a partition as it is added to a topic. If the topic is older than a recovery of the quorum, the lost history may have
+     * had a partition with the same id and directory. The new one therefore begins as a recovered partition without survivors.
+     */
+    static PartitionInfo added(MetadataImage image, TopicInfo topic, PartitionInfo partition, long index) {
+        Optional<PartitionInfo.Recovery> recovery =
+                topic.partitions().getFirst().recovery();
+        if (recovery.isEmpty()
+                || index < QuorumRecoveryRules.SKIPPED_INDEXES
+                || !image.has(FeatureLevels.Feature.HISTORIES)) {
+            return partition;
+        }
+        PartitionInfo recovered = skipped(
+                partition, partition.members().firstLeader(), recovery.get().epoch(), index);
+        return TieredLogRules.mayBeUploaded(topic) ? TieredLogRules.needingRepair(recovered) : recovered;
+    }
+
     /** Returns a partition whose members and next leader are newer than all that its replicas can have stored. */
-    private static PartitionInfo skipped(PartitionInfo partition, int self, long index) {
-        int epoch = partition.leaderEpoch() + SKIPPED_LEADER_EPOCHS;
+    private static PartitionInfo skipped(PartitionInfo partition, int self, int epoch, long index) {
 
         return new PartitionInfo(
                 partition.partition(),

@@ -378,7 +378,8 @@ public final class MetadataRules {
             case Replicas.Invalid invalid -> refuse(invalid.reason(), invalid.message());
             case Replicas.Chosen chosen -> {
                 List<PartitionInfo> all = new ArrayList<>(topic.partitions());
-                all.addAll(partitions(image, present, chosen.lists(), index));
+                partitions(image, present, chosen.lists(), index)
+                        .forEach(partition -> all.add(HistoryRules.added(image, topic, partition, index)));
                 MetadataImage grown = image.withTopic(new TopicInfo(topic.id(), topic.name(), all, topic.configs()));
                 yield done(BalanceRules.noteAssigned(grown, topic.id(), create.assignments()));
             }

@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
+import io.barnabas.metadata.rules.image.StorageGenerations;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import java.nio.charset.StandardCharsets;
@@ -28,9 +29,6 @@ import java.util.stream.Stream;
  * both topics itself, in any order. These rules apply again when both are open.
  */
 public final class ScheduleTopicRules {
-
-    /** The key that counts the directories of a topic in the remote storage; it changes when tiering is switched off. */
-    public static final String STORAGE_GENERATION = "remote.storage.generation";
 
     private static final String TIERED = "remote.storage.enable";
 
@@ -169,7 +167,7 @@ public final class ScheduleTopicRules {
         set.keySet().retainAll(INHERITED);
         set.putAll(ScheduleTopics.FIXED_SETTINGS);
         if (isTiered(schedule) && !isTiered(target)) {
-            set.put(STORAGE_GENERATION, Long.toString(index));
+            set.put(StorageGenerations.KEY, StorageGenerations.afterDisabling(schedule.configs(), index));
         }
         return schedule.withConfigs(set, INHERITED);
     }

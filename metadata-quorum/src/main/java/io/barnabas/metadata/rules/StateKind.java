@@ -39,12 +39,13 @@ public enum StateKind {
     TOPICS(
             "Topics and leader epochs",
             "topics topicNames metricNames",
-            "New topics are missing, and deleted ones are back. Leader epochs skip 10,000.",
+            "New topics are missing, and deleted ones are back. Leader epochs skip a random number, from 10,000 to "
+                    + "about a million. A topic that is not tiered gets a new directory in the remote storage.",
             "New topics are missing, and deleted ones are back. Topics have other ids, and their own leader "
                     + "epochs.") {
         @Override
         MetadataImage protect(MetadataImage image, Beginning beginning) {
-            return HistoryRules.skipLeaderEpochs(image, beginning);
+            return HistoryRules.moveStorageDirectories(HistoryRules.skipLeaderEpochs(image, beginning), beginning);
         }
     },
 

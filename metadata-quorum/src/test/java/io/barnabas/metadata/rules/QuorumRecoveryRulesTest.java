@@ -12,6 +12,8 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.metadata.rules.image.StorageGenerations;
+import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +72,7 @@ class QuorumRecoveryRulesTest {
         assertThat(image.nodes().values()).allMatch(NodeInfo::fenced);
         assertThat(partition.members().generation()).isEqualTo(INDEX);
         assertThat(partition.members().firstLeader()).isEqualTo(PartitionInfo.NO_LEADER);
-        assertThat(partition.recovery().orElseThrow().epoch()).isEqualTo(10_003);
+        assertThat(partition.recovery().orElseThrow().epoch()).isBetween(10_003, 1_010_003);
         assertThat(partition.needsRepairFromBucket()).isFalse();
     }
 
@@ -190,5 +192,42 @@ class QuorumRecoveryRulesTest {
         assertThat(progress.endOffset()).isEqualTo(17);
         assertThat(progress.upTo(13).runs()).containsExactly(new ShareRun(2, 1, false), new ShareRun(1, 1, true));
         assertThat(progress.upTo(4)).isEqualTo(new ShareProgress("g", "orders", 0, 4, List.of()));
+    }
+
+    @Test
+    void twoRecoveriesOfOneImageShareNoEpochAndNoNewDirectory() {
+        apply(new MetadataCommand.CreateTopic(TOPIC, "orders", 1, 1, List.of(), Map.of()));
+        TopicInfo rival = QuorumRecoveryRules.recover(image, 3, Map.of(3, "c"), Map.of(), INDEX, 2)
+                .topic(TOPIC)
+                .orElseThrow();
+
+        assertThat(Math.abs(
+                        recover().leaderEpoch() - rival.partitions().getFirst().leaderEpoch()))
+                .isGreaterThan(1_000);
+        Map<String, String> own = image.topic(TOPIC).orElseThrow().configs();
+        Map<String, String> disabled =
+                Map.of(StorageGenerations.KEY, StorageGenerations.afterDisabling(own, INDEX + 9));
+        assertThat(StorageGenerations.hasGivenUp(disabled, generation(own))).isTrue();
+        assertThat(List.of(0L, 77L, generation(rival.configs())))
+                .doesNotContain(generation(own))
+                .noneMatch(other -> StorageGenerations.hasGivenUp(own, other))
+                .noneMatch(other -> StorageGenerations.hasGivenUp(disabled, other));
+    }
+
+    private static long generation(Map<String, String> configs) {
+        return Long.parseLong(configs.getOrDefault(StorageGenerations.KEY, "0"));
+    }
+
+    @Test
+    void aPartitionThatIsAddedAgainContinuesAfterItsUploads() {
+        create(1, 2);
+        int epoch = recover().leaderEpoch();
+        apply(new MetadataCommand.CreatePartitions("orders", 2, List.of(List.of(1, 2))));
+
+        PartitionInfo added = image.partition(TOPIC, 1).orElseThrow();
+        assertThat(added.recovery()).contains(new PartitionInfo.Recovery(1, epoch, List.of()));
+        assertThat(added.members().firstLeader()).isEqualTo(PartitionInfo.NO_LEADER);
+        assertThat(added.needsRepairFromBucket()).isTrue();
+        assertThat(generation(image.topic(TOPIC).orElseThrow().configs())).isZero();
     }
 }

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
+import io.barnabas.metadata.rules.image.StorageGenerations;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,7 @@ class ScheduleTopicRulesTest {
 
         assertThat(schedule().configs())
                 .doesNotContainKey("remote.storage.enable")
-                .containsKey(ScheduleTopicRules.STORAGE_GENERATION);
+                .containsKey(StorageGenerations.KEY);
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.barnabas.net.storage;
 
 import io.barnabas.log.rules.LogConfig;
-import io.barnabas.metadata.rules.ScheduleTopicRules;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.StorageGenerations;
 import io.barnabas.metadata.rules.image.TieredLogState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
@@ -35,7 +35,7 @@ public final class StorageLayout {
     public static final String ID = "storage.id";
 
     /** The key of the generation among a topic's settings. */
-    public static final String GENERATION = ScheduleTopicRules.STORAGE_GENERATION;
+    public static final String GENERATION = StorageGenerations.KEY;
 
     private StorageLayout() {}
 
@@ -128,7 +128,7 @@ public final class StorageLayout {
             Map<String, String> set, MetadataImage image, Map<String, String> before, Map<String, String> after) {
         Map<String, String> all = new HashMap<>(set);
         if (isTiered(before) && !isTiered(after)) {
-            all.put(GENERATION, Long.toString(image.index()));
+            all.put(GENERATION, StorageGenerations.afterDisabling(before, image.index()));
         }
         return all;
     }

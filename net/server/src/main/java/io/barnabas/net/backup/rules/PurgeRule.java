@@ -1,9 +1,9 @@
 package io.barnabas.net.backup.rules;
 
-import io.barnabas.metadata.rules.ScheduleTopicRules;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.RemovedRecords;
+import io.barnabas.metadata.rules.image.StorageGenerations;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.Collection;
 import java.util.UUID;
@@ -28,8 +28,7 @@ public final class PurgeRule {
     /** Whether the topic was deleted, was replaced by a reversal and mirrored back, or had its tiering disabled. */
     public static boolean isGivenUp(MetadataImage image, Directory directory) {
         return image.topic(directory.topicId())
-                .map(topic -> Long.parseLong(topic.configs().getOrDefault(ScheduleTopicRules.STORAGE_GENERATION, "0"))
-                        > directory.generation())
+                .map(topic -> StorageGenerations.hasGivenUp(topic.configs(), directory.generation()))
                 .orElseGet(() -> image.deletedTopics().contains(directory.topicId()));
     }
 

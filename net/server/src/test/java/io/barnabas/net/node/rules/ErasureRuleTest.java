@@ -129,6 +129,25 @@ class ErasureRuleTest {
     }
 
     @Test
+    void aLogOfALostPartitionIsKeptWhenThePartitionIsAddedAgain() {
+        SetAsideLog log = new SetAsideLog(
+                Path.of("files"),
+                PartitionIds.of(TOPIC, 1),
+                "orders",
+                1,
+                index + 1,
+                Optional.empty(),
+                NOW_MS,
+                Reason.UNCONFIRMED,
+                1);
+        index += QuorumRecoveryRules.SKIPPED_INDEXES;
+        image = QuorumRecoveryRules.recover(image, 1, Map.of(1, "a"), Map.of(), index, 1);
+        apply(new MetadataCommand.CreatePartitions("orders", 2, List.of(List.of(1, 2, 3))));
+
+        assertThat(reason(log, NODES)).contains(Reason.RECOVERED);
+    }
+
+    @Test
     void aLogThatIsNewerThanTheMetadataIsKept() {
         assertThat(reason(log(generation() + 1), NODES)).contains(Reason.UNLISTED);
     }
