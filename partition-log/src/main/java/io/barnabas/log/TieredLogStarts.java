@@ -33,6 +33,11 @@ public interface TieredLogStarts {
     /** Returns the offset as this node knows it, without waiting; empty when none was reported. */
     OptionalLong known(String directory, int partition);
 
+    /** When the operator last gave up another history of the cluster, in milliseconds since 1970; 0 for never. */
+    default long rivalGivenUpMs() {
+        return 0;
+    }
+
     /** Waits until {@link #known} has all reports that were accepted before this call. */
     void catchUp() throws IOException;
 

@@ -8,6 +8,16 @@ final class MemoryLogStarts implements TieredLogStarts {
     private volatile OptionalLong start = OptionalLong.empty();
     private volatile boolean isAway;
     private volatile boolean isRepaired;
+    private volatile long rivalGivenUpMs;
+
+    void giveUpRival() {
+        rivalGivenUpMs = Long.MAX_VALUE;
+    }
+
+    @Override
+    public long rivalGivenUpMs() {
+        return rivalGivenUpMs;
+    }
 
     void away(boolean isAway) {
         this.isAway = isAway;

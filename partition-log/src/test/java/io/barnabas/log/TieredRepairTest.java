@@ -235,4 +235,76 @@ class TieredRepairTest {
             assertThat(partition.readAll()).isEqualTo(partition.written);
         }
     }
+
+    @Test
+    void aPartitionThatIsAddedAgainGetsItsUploadsOnAllReplicas() throws Exception {
+        try (TieredPartition lost = backedUp(30);
+                TieredPartition added =
+                        new TieredPartition(directory.resolve("added"), 3, BACKED_UP.with(LogConfig.Tiering.OFF))) {
+            lost.hosts.stop(1);
+            added.changeLeader();
+            added.store.objects().putAll(lost.store.objects());
+            added.written.addAll(lost.written);
+            added.hosts.configure(added.id, RECOVERED);
+            awaitRepair(added);
+            added.write(5);
+            added.hosts.stop(added.leader().leadership().leader());
+
+            until(() -> assertThat(added.readAll()).hasSize(35).isEqualTo(added.written));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theUploadsOfARivalNeverReplaceRecords(boolean isClaimedByHand) throws Exception {
+        try (TieredPartition own = backedUp(30);
+                TieredPartition rival =
+                        new TieredPartition(directory.resolve("rival"), 1, BACKED_UP.with(LogConfig.Tiering.OFF))) {
+            own.hosts.stop(1);
+            rival.hosts.skipEpochsTo(10_000);
+            rival.changeLeader();
+            rival.store.objects().putAll(own.store.objects());
+            rival.hosts.configure(rival.id, RECOVERED);
+            awaitRepair(rival);
+            rival.write(10);
+            rival.awaitIntactBucket();
+            rival.hosts.stop(1);
+            own.store.objects().putAll(rival.store.objects());
+            own.hosts.start(1);
+            own.write(20);
+            until(() -> assertThat(own.status().trouble().orElse("")).contains("rival-histories.md"));
+            assertThat(own.manifest()).isEqualTo(rival.manifest());
+
+            if (isClaimedByHand) {
+                own.store.objects().keySet().removeIf(key -> key.matches(".*-100\\d\\d-.*"));
+                own.store.objects().remove(MANIFEST);
+            } else {
+                own.starts.giveUpRival();
+            }
+            own.awaitIntactBucket();
+            own.hosts.configure(own.id, CONFIG);
+            own.write(1);
+            own.awaitTiered();
+
+            assertThat(own.readAll()).hasSize(51).isEqualTo(own.written);
+            assertThat(own.manifest().abandoned().isEmpty()).isEqualTo(isClaimedByHand);
+        }
+    }
+
+    @Test
+    void uploadsOfAnEpochBeforeTheWholeLogDoNotStandForItsRecords() throws Exception {
+        try (TieredPartition lost = backedUp(30);
+                TieredPartition own =
+                        new TieredPartition(directory.resolve("own"), 1, BACKED_UP.with(LogConfig.Tiering.OFF))) {
+            lost.hosts.stop(1);
+            own.changeLeader();
+            own.write(40);
+            own.store.objects().putAll(lost.store.objects());
+            own.hosts.configure(own.id, CONFIG);
+            own.write(1);
+            own.awaitTiered();
+
+            assertThat(own.readAll()).isEqualTo(own.written);
+        }
+    }
 }

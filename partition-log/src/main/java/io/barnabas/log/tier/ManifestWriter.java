@@ -1,5 +1,6 @@
 package io.barnabas.log.tier;
 
+import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.store.ObjectStore;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
@@ -32,6 +34,7 @@ final class ManifestWriter {
     private static final Logger LOG = LoggerFactory.getLogger(ManifestWriter.class);
     private static final long LOCK_WAIT_SECONDS = 60;
     private static final int ATTEMPTS = 3;
+    private static final int MAX_SKIPPED_EPOCHS = 1_000_000;
 
     private final StoredPartition stored;
     private final LocalLog local;
@@ -184,14 +187,8 @@ final class ManifestWriter {
 
     /** Returns the manifest that goes with the local log and the metadata, given the one that the store has. */
     private Manifest matched(Optional<Manifest> found) throws IOException {
-        int writer = found.map(manifest -> manifest.stamp().leaderEpoch()).orElse(-1);
-        if (writer > epoch) {
-            if (local.config().tiering().needsRepair()) {
-                // That leader was given up by the recovery, and the metadata had lost or missed its election.
-                local.resignForEpochAbove(writer);
-            }
-            throw new IOException(
-                    "a leader of epoch " + writer + " has written the manifest, but this leader has epoch " + epoch);
+        if (found.isPresent() && found.get().stamp().leaderEpoch() > epoch) {
+            throw fencedBy(found.get());
         }
         if (found.isEmpty()) {
             ObjectStore.requireMarker(stored.store());
@@ -219,10 +216,38 @@ final class ManifestWriter {
                 .startingAt(Math.min(start, local.offsets().highWatermark()), clockMs.getAsLong());
     }
 
+    /**
+     * Returns the failure for a manifest of a higher epoch. If a recovery or a rejoin has given its writer up, this leader resigns so
+     * that the next one can claim the manifest. Otherwise the writer may still run, and its uploads must stay.
+     */
+    private IOException fencedBy(Manifest found) {
+        int writer = found.stamp().leaderEpoch();
+        long localStart = local.offsets().localStartOffset();
+        OffsetRange remoteOnly = new OffsetRange(replicated.known().orElse(localStart), localStart);
+        if (local.config().tiering().needsRepair()
+                || found.stamp().writtenMs() < replicated.rivalGivenUpMs()
+                        && found.preserves(remoteOnly, agreedEnd(found, localStart))) {
+            // The writer's history may use the epochs that follow its own. Half of all epochs are left to elections.
+            int skip =
+                    writer < Integer.MAX_VALUE / 2 ? ThreadLocalRandom.current().nextInt(MAX_SKIPPED_EPOCHS) : 0;
+            local.resignForEpochAbove(writer + skip);
+        }
+        return new IOException("a leader of epoch " + writer + " has written the manifest, but this leader has epoch "
+                + epoch + "; after a 'quorum recover', see docs/operate/recover/rival-histories.md");
+    }
+
+    /** As {@link Manifest#agreedEnd}. An epoch that is older than the whole local log has ended by the local start. */
+    private long agreedEnd(Manifest manifest, long localStart) {
+        return manifest.agreedEnd(listed -> {
+            EpochEnd end = local.endOf(listed);
+            return end.leaderEpoch() < 0 ? new EpochEnd(listed, localStart) : end;
+        });
+    }
+
     /** Returns a manifest that reaches the local log's start, and lists nothing beyond it that the log lacks. */
     private Manifest followingLog(Manifest manifest, long localStart) throws IOException {
         long agreed = Math.clamp(
-                manifest.agreedEnd(local::endOf),
+                agreedEnd(manifest, localStart),
                 localStart,
                 Math.max(localStart, local.offsets().logEndOffset()));
         requireLeader();

@@ -26,6 +26,10 @@ record ReplicatedStart(TieredStorage node, String directory, int partition, int 
         return known();
     }
 
+    long rivalGivenUpMs() {
+        return starts().rivalGivenUpMs();
+    }
+
     /** Whether an offset has yet to be reported. */
     boolean isBelow(long startOffset) {
         return isAvailable() && known().orElse(-1) < startOffset;

@@ -29,6 +29,7 @@ public record RecoveryState(Map<String, String> values) {
     private static final String SHUT_OUT = "shut.out.";
     private static final String RETURNED = "returned.";
     private static final String RIVAL = "rival.";
+    private static final String REJOINED = "rejoined.ms";
     private static final String INCOMPLETE = "incomplete.";
     private static final String SALVAGED = "salvaged.";
     private static final String SURVIVING_INDEX = "surviving.index";
@@ -159,6 +160,16 @@ public record RecoveryState(Map<String, String> values) {
     /** Returns the value to set when a node of a rival history was met. */
     public static Map<String, String> ofRival(int node, long nowMs) {
         return Map.of(RIVAL + node, Long.toString(nowMs));
+    }
+
+    /** When a node last left another history for this one, in milliseconds since 1970; 0 if none has. */
+    public long rejoinedMs() {
+        return Long.parseLong(values.getOrDefault(REJOINED, "0"));
+    }
+
+    /** Returns the value to set for a node that rejoined at a time; empty unless that raises {@link #rejoinedMs}. */
+    public Map<String, String> ofRejoin(long timeMs) {
+        return timeMs > rejoinedMs() ? Map.of(REJOINED, Long.toString(timeMs)) : Map.of();
     }
 
     /** Returns the keys to unset when a rival or excluded node has rejoined. */

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import java.io.IOException;
@@ -25,6 +26,11 @@ public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts 
         return StorageLayout.topicAt(image, directory)
                 .map(topic -> StorageLayout.reportedStart(image, topic, partition))
                 .orElse(OptionalLong.empty());
+    }
+
+    @Override
+    public long rivalGivenUpMs() {
+        return RecoveryState.of(quorum.image()).rejoinedMs();
     }
 
     @Override

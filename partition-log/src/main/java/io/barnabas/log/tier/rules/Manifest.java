@@ -348,4 +348,17 @@ public record Manifest(
         }
         return end;
     }
+
+    /**
+     * Whether a log can continue with this manifest of another history. It cannot if that history has deleted or compacted the
+     * log's records, or has replaced some that are no longer local.
+     *
+     * @param remoteOnly from the log's start to its local start
+     * @param agreedEnd see {@link #agreedEnd}
+     */
+    public boolean preserves(OffsetRange remoteOnly, long agreedEnd) {
+        return startOffset() <= remoteOnly.from()
+                && cleanedTo <= agreedEnd
+                && agreedEnd >= Math.min(remoteOnly.to(), endOffset);
+    }
 }

@@ -265,4 +265,15 @@ class ManifestTest {
         assertThat(TieredRetention.local(rule, segments, 30, 30, 100).startOffset())
                 .isEqualTo(20);
     }
+
+    @Test
+    void aRivalMustNotHaveDeletedCompactedOrReplacedRecordsOfTheLog() {
+        Manifest rival = plus(plus(Manifest.empty(0), segment(0, 10, 1, 1, 1)), segment(10, 20, 9, 2, 1));
+        OffsetRange remoteOnly = new OffsetRange(0, 10);
+
+        assertThat(rival.cleanedTo(10).preserves(remoteOnly, 10)).isTrue();
+        assertThat(rival.cleanedTo(11).preserves(remoteOnly, 10)).isFalse();
+        assertThat(rival.startingAt(1, 3).preserves(remoteOnly, 10)).isFalse();
+        assertThat(rival.preserves(new OffsetRange(0, 11), 10)).isFalse();
+    }
 }

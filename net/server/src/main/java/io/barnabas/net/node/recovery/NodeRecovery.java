@@ -39,6 +39,7 @@ public final class NodeRecovery implements RecoveryGate {
     private final RecoveryEpoch left;
 
     private final boolean isRejoining;
+    private final long rejoinedMs;
     private final CompletableFuture<MetadataQuorum> quorum = new CompletableFuture<>();
     private final AtomicBoolean isSuperseded = new AtomicBoolean();
     /** When other nodes were last reported, by {@link System#nanoTime}. */
@@ -50,6 +51,7 @@ public final class NodeRecovery implements RecoveryGate {
         Optional<RecoveryEpoch> rejoinedFrom = new RejoinMark(directories).left();
         this.left = rejoinedFrom.orElse(RecoveryEpoch.NONE);
         this.isRejoining = rejoinedFrom.isPresent() && isBlank(directories);
+        this.rejoinedMs = new RejoinMark(directories).timeMs();
         this.nodeId = directories.metadata().identity().nodeId();
         this.files = RecoveryFiles.of(directories);
         this.own = own;
@@ -186,14 +188,15 @@ public final class NodeRecovery implements RecoveryGate {
         if (files.pending().equals(Optional.of(own))) {
             files.clearPending();
         }
-        if (isRejoining) {
-            quorum.thenAccept(opened -> {
-                List<String> reports = RecoveryState.of(opened.image()).keysOfReports(nodeId);
-                if (!reports.isEmpty()) {
-                    // If this fails, the findings expire.
-                    opened.propose(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, Map.of(), reports));
-                }
-            });
-        }
+        quorum.thenAccept(opened -> {
+            RecoveryState state = RecoveryState.of(opened.image());
+            List<String> reports = isRejoining ? state.keysOfReports(nodeId) : List.of();
+            Map<String, String> rejoin =
+                    opened.image().has(FeatureLevels.Feature.QUORUM_RECOVERY) ? state.ofRejoin(rejoinedMs) : Map.of();
+            if (!reports.isEmpty() || !rejoin.isEmpty()) {
+                // If this fails, the findings expire, and the next start reports the rejoin.
+                opened.propose(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, rejoin, reports));
+            }
+        });
     }
 }

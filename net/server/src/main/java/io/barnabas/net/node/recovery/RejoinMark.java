@@ -33,6 +33,11 @@ final class RejoinMark {
         Utils.atomicMoveWithFallback(unfinished, finished);
     }
 
+    /** When the last finished rejoin began, in milliseconds since 1970; 0 if there was none. */
+    long timeMs() throws IOException {
+        return Files.exists(finished) ? Files.getLastModifiedTime(finished).toMillis() : 0;
+    }
+
     boolean isUnfinished() {
         return !Files.notExists(unfinished);
     }
