@@ -121,7 +121,7 @@ final class BackupSweeper {
     /** Returns the unused directories that the last sweep found, and whose records have not been given up since. */
     List<String> kept(MetadataImage image) {
         return kept.stream()
-                .filter(path -> !PurgeRule.isGivenUp(image, Directory.parse(path)))
+                .filter(path -> !isUsed(path, image) && !PurgeRule.isGivenUp(image, Directory.parse(path)))
                 .toList();
     }
 
@@ -263,9 +263,13 @@ final class BackupSweeper {
     private boolean isDue(String directory, Marker marker, MetadataImage image) {
         return !DeletionHold.coversCluster(image)
                 && clockMs.getAsLong() - marker.noticedMs() >= retentionMs(image)
-                && image.topic(directory.split("/", -1)[1])
-                        .flatMap(topic -> StorageLayout.directoryOf(image, topic))
-                        .filter(directory::equals)
-                        .isEmpty();
+                && !isUsed(directory, image);
+    }
+
+    private static boolean isUsed(String directory, MetadataImage image) {
+        return image.topic(directory.split("/", -1)[1])
+                .flatMap(topic -> StorageLayout.directoryOf(image, topic))
+                .filter(directory::equals)
+                .isPresent();
     }
 }
