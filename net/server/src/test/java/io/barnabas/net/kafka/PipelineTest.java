@@ -235,6 +235,7 @@ class PipelineTest extends ServedBrokerTest {
         try (ServedBroker crowded = new ServedBroker(small, 2, Duration.ofMinutes(1));
                 KafkaSocket busy = crowded.connect();
                 KafkaSocket silent = crowded.connect()) {
+            await().until(() -> crowded.connections() == 2);
             assertServed(busy, 1);
             try (KafkaSocket third = crowded.connect()) {
                 assertServed(third, 1);
