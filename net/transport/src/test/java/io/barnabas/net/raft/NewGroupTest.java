@@ -52,7 +52,7 @@ class NewGroupTest {
                     .atMost(TIMEOUT)
                     .until(() -> servers.leader().isEmpty());
             servers.start(first);
-            propose(servers, awaitLeader(servers), "after");
+            commit(servers, "after");
             awaitLines(servers, "before", "after");
         }
     }
@@ -76,9 +76,12 @@ class NewGroupTest {
                     throw new IllegalStateException(e);
                 }
             });
-            propose(servers, awaitLeader(servers), "before");
-            await().during(LocalServers.ELECTION_MAX).atMost(TIMEOUT).until(() -> answers.get() == 0);
-            opening.countDown();
+            try {
+                commit(servers, "before");
+                await().during(LocalServers.ELECTION_MAX).atMost(TIMEOUT).until(() -> answers.get() == 0);
+            } finally {
+                opening.countDown();
+            }
             third.get(60, TimeUnit.SECONDS);
             awaitLines(servers, "before");
             assertThat(answers).hasPositiveValue();
@@ -159,7 +162,7 @@ class NewGroupTest {
         try (LocalServers servers = servers(NOTHING)) {
             servers.start("1");
             servers.start("2");
-            propose(servers, awaitLeader(servers), "before");
+            commit(servers, "before");
             RaftPeer listener = RaftPeer.newBuilder(servers.group.getPeer(RaftPeerId.valueOf("3")))
                     .setStartupRole(RaftPeerRole.LISTENER)
                     .build();
@@ -200,11 +203,11 @@ class NewGroupTest {
     private static String loseTheLeaderOfTwo(LocalServers servers) throws Exception {
         servers.start("1");
         servers.start("2");
-        String leader = awaitLeader(servers);
-        propose(servers, leader, "before");
+        commit(servers, "before");
         for (String id : List.of("1", "2")) {
-            await().atMost(TIMEOUT).until(() -> servers.lines(id).equals(List.of("before")));
+            await().atMost(TIMEOUT).until(() -> servers.lines(id).contains("before"));
         }
+        String leader = awaitLeader(servers);
         servers.stop(leader);
         return leader;
     }
@@ -221,9 +224,15 @@ class NewGroupTest {
         assertThat(reply.isSuccess()).isTrue();
     }
 
+    /** Commits a line at least once. A leader with only one follower steps down if that one pauses. */
+    private static void commit(LocalServers servers, String line) {
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> propose(servers, awaitLeader(servers), line));
+    }
+
     private static void awaitLines(LocalServers servers, String... lines) {
         for (String id : List.of("1", "2", "3")) {
-            await().atMost(TIMEOUT).until(() -> servers.lines(id).equals(List.of(lines)));
+            await().atMost(TIMEOUT)
+                    .until(() -> servers.lines(id).stream().distinct().toList().equals(List.of(lines)));
         }
     }
 
