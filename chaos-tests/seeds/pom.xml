@@ -11,5 +11,5 @@
   </parent>
 
   <artifactId>test-seeds</artifactId>
-  <description>The seeds of the randomized tests in all modules</description>
+  <description>Seeds and other helpers for the tests of all modules</description>
 </project>

@@ -11,7 +11,7 @@ import io.barnabas.metadata.rules.MetadataCommand.ShardRecords;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.GroupShards;
-import java.nio.file.Files;
+import io.barnabas.seeds.LiveFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.ratis.util.FileUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -187,10 +186,9 @@ class GroupReplicationTest {
     }
 
     private static List<Path> snapshots(Path storage) throws Exception {
-        try (Stream<Path> files = Files.walk(storage)) {
-            return files.filter(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"))
-                    .toList();
-        }
+        return LiveFiles.in(storage).stream()
+                .filter(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"))
+                .toList();
     }
 
     private static GroupRecord state(String group) {

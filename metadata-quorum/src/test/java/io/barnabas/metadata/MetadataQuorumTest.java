@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.seeds.LiveFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +23,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -291,11 +291,10 @@ class MetadataQuorumTest {
     }
 
     private static Path snapshot(Path storage) throws Exception {
-        try (Stream<Path> files = Files.walk(storage)) {
-            return files.filter(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"))
-                    .findFirst()
-                    .orElseThrow();
-        }
+        return LiveFiles.in(storage).stream()
+                .filter(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static boolean fenced(MetadataQuorum node, int id) {
@@ -303,9 +302,9 @@ class MetadataQuorumTest {
     }
 
     private static List<String> logFiles(Path storage) throws Exception {
-        try (Stream<Path> files = Files.walk(storage)) {
-            return files.map(file -> file.getFileName().toString()).toList();
-        }
+        return LiveFiles.in(storage).stream()
+                .map(file -> file.getFileName().toString())
+                .toList();
     }
 
     private static boolean hasSnapshot(Path storage) throws Exception {

@@ -10,6 +10,7 @@ import io.barnabas.log.rules.SearchTerm;
 import io.barnabas.log.rules.TransactionEnd;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.tier.rules.RemoteSegment;
+import io.barnabas.seeds.LiveFiles;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.junit.jupiter.api.Tag;
@@ -52,11 +52,10 @@ class KeyFiltersTest {
     }
 
     private static long filterFileBytes(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve("partitions"))) {
-            return files.filter(file -> file.toString().endsWith(".filter"))
-                    .mapToLong(file -> file.toFile().length())
-                    .sum();
-        }
+        return LiveFiles.in(directory.resolve("partitions")).stream()
+                .filter(file -> file.toString().endsWith(".filter"))
+                .mapToLong(file -> file.toFile().length())
+                .sum();
     }
 
     @Test

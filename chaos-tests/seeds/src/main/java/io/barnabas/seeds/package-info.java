@@ -1,2 +1,2 @@
-/** The seeds of the randomized tests in all modules. */
+/** Seeds and other helpers that make the tests of all modules repeatable. */
 package io.barnabas.seeds;

@@ -3,6 +3,7 @@ package io.barnabas.chaos.manual;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.seeds.LiveFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -106,12 +106,11 @@ final class Records {
     /** Returns the first segment of a node's replica, in whichever of the machine's directories it is. */
     Path segment(int node) throws IOException {
         List<String> name = List.of("topic=" + partition.topic(), "partition=" + partition.partition());
-        try (Stream<Path> files = Files.walk(machines.home(node), 4)) {
-            for (Path file :
-                    files.filter(path -> path.endsWith("partition.properties")).toList()) {
-                if (Files.readAllLines(file).containsAll(name)) {
-                    return file.resolveSibling("log/00000000000000000000.log");
-                }
+        for (Path file : LiveFiles.in(machines.home(node)).stream()
+                .filter(path -> path.endsWith("partition.properties"))
+                .toList()) {
+            if (Files.readAllLines(file).containsAll(name)) {
+                return file.resolveSibling("log/00000000000000000000.log");
             }
         }
         throw new IOException("node " + node + " has no replica of " + partition);
@@ -147,9 +146,8 @@ final class Records {
             for (int node = 1; node <= 3; node++) {
                 operator.type(1, "barnabas set-aside delete --yes --node " + node);
             }
-            try (Stream<Path> files = Files.walk(machines.home(1).getParent(), 5)) {
-                return files.noneMatch(path -> path.endsWith("partition.properties"));
-            }
+            return LiveFiles.in(machines.home(1).getParent()).stream()
+                    .noneMatch(path -> path.endsWith("partition.properties"));
         });
     }
 }

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
+import io.barnabas.seeds.LiveFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipInputStream;
 import org.slf4j.LoggerFactory;
@@ -91,9 +91,9 @@ final class Disclosures implements AutoCloseable {
     }
 
     private static Optional<Path> firstBackup(Path bucket) throws IOException {
-        try (Stream<Path> files = Files.walk(bucket)) {
-            return files.filter(file -> file.toString().endsWith(".gz")).findFirst();
-        }
+        return LiveFiles.in(bucket).stream()
+                .filter(file -> file.toString().endsWith(".gz"))
+                .findFirst();
     }
 
     @Override

@@ -11,10 +11,9 @@ import io.barnabas.cli.shared.FileTree;
 import io.barnabas.net.node.Node;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.tls.Authority;
+import io.barnabas.seeds.LiveFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -147,14 +146,9 @@ public final class TestCluster implements BeforeAllCallback {
 
     /** Returns the directories of the logs that are set aside, whether they are reported or not. */
     List<Path> setAside() throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(file -> file.toString().endsWith(".aside")).toList();
-        } catch (UncheckedIOException e) {
-            if (e.getCause() instanceof NoSuchFileException) {
-                return setAside();
-            }
-            throw e;
-        }
+        return LiveFiles.in(directory).stream()
+                .filter(file -> file.toString().endsWith(".aside"))
+                .toList();
     }
 
     LocalCluster files() {

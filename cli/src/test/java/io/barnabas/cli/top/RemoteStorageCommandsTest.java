@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.testing.BarnabasExtension;
+import io.barnabas.seeds.LiveFiles;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
@@ -26,7 +27,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -179,11 +179,10 @@ class RemoteStorageCommandsTest {
     @Order(6)
     void theAdviceForALostObjectGivesUpOnlyTheRecordsBeforeItsEnd() throws Exception {
         CLUSTER.kill(1);
-        try (Stream<Path> files = Files.walk(directory.resolve("store"))) {
-            for (Path first : files.filter(file -> file.toString().matches(".*/orders/[^/]+/1/0+-.*\\.segment"))
-                    .toList()) {
-                Files.delete(first);
-            }
+        for (Path first : LiveFiles.in(directory.resolve("store")).stream()
+                .filter(file -> file.toString().matches(".*/orders/[^/]+/1/0+-.*\\.segment"))
+                .toList()) {
+            Files.delete(first);
         }
         CLUSTER.start();
         Pattern advice = Pattern.compile("offsets 0 to (\\d+) are missing.*'barnabas (partition trim [^']+)'");

@@ -2,6 +2,7 @@ package io.barnabas.net.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.seeds.LiveFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Reads in which formats the libraries have written a data directory. RocksDB notes its options beside each database, and Ratis
@@ -59,15 +59,14 @@ final class DatabaseFormats {
                 }
             }
         }
-        try (Stream<Path> files = Files.walk(data)) {
-            for (Path log : files.filter(file -> file.getFileName().toString().startsWith("log_"))
-                    .toList()) {
-                try (InputStream in = Files.newInputStream(log)) {
-                    formats.merge(
-                            "Raft log",
-                            new String(in.readNBytes(RAFT_HEADER), UTF_8),
-                            (one, other) -> one.equals(other) ? one : one + " and " + other);
-                }
+        for (Path log : LiveFiles.in(data).stream()
+                .filter(file -> file.getFileName().toString().startsWith("log_"))
+                .toList()) {
+            try (InputStream in = Files.newInputStream(log)) {
+                formats.merge(
+                        "Raft log",
+                        new String(in.readNBytes(RAFT_HEADER), UTF_8),
+                        (one, other) -> one.equals(other) ? one : one + " and " + other);
             }
         }
         return formats;
@@ -75,13 +74,12 @@ final class DatabaseFormats {
 
     private static List<Path> newest(Path data) throws IOException {
         Map<Path, Path> newest = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(data)) {
-            files.filter(file -> file.getFileName().toString().startsWith("OPTIONS-"))
-                    // Snapshots hold a copy of what they were made from.
-                    .filter(file -> !file.toString().contains("snapshot."))
-                    .sorted(Comparator.naturalOrder())
-                    .forEach(file -> newest.put(file.getParent(), file));
-        }
+        LiveFiles.in(data).stream()
+                .filter(file -> file.getFileName().toString().startsWith("OPTIONS-"))
+                // Snapshots hold a copy of what they were made from.
+                .filter(file -> !file.toString().contains("snapshot."))
+                .sorted(Comparator.naturalOrder())
+                .forEach(file -> newest.put(file.getParent(), file));
         return new ArrayList<>(newest.values());
     }
 }

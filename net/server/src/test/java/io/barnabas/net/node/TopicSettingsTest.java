@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.segment.SegmentWalk;
 import io.barnabas.net.kafka.testing.KafkaSocket;
+import io.barnabas.seeds.LiveFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
@@ -130,19 +129,18 @@ class TopicSettingsTest {
     /** The codecs of the batches in the only segment file there is, in order. */
     private List<CompressionType> codecs() throws IOException {
         Path partitions = nodes.config(1).logDirs().getFirst().resolve("partitions");
-        try (Stream<Path> files = Files.walk(partitions)) {
-            Path segment = files.filter(file -> file.endsWith("00000000000000000000.log"))
-                    .findFirst()
-                    .orElseThrow();
-            List<CompressionType> codecs = new ArrayList<>();
-            try (SegmentWalk walk = new SegmentWalk(segment)) {
-                for (SegmentWalk.Step step = walk.next(0); step != null; step = walk.next(0)) {
-                    int codec = ((SegmentWalk.Batch) step).header().compressionId();
-                    codecs.add(CompressionType.forId(codec));
-                }
+        Path segment = LiveFiles.in(partitions).stream()
+                .filter(file -> file.endsWith("00000000000000000000.log"))
+                .findFirst()
+                .orElseThrow();
+        List<CompressionType> codecs = new ArrayList<>();
+        try (SegmentWalk walk = new SegmentWalk(segment)) {
+            for (SegmentWalk.Step step = walk.next(0); step != null; step = walk.next(0)) {
+                int codec = ((SegmentWalk.Batch) step).header().compressionId();
+                codecs.add(CompressionType.forId(codec));
             }
-            return codecs;
         }
+        return codecs;
     }
 
     @Test
