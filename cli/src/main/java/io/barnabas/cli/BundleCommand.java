@@ -10,13 +10,18 @@ import java.io.StringWriter;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -137,11 +142,26 @@ final class BundleCommand implements Runnable {
     }
 
     private static List<Path> logsAndSettings(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory, DEPTH)) {
-            return files.filter(file -> file.getFileName().toString().matches("node.*\\.log|.*\\.properties"))
-                    .sorted()
-                    .toList();
-        }
+        SortedSet<Path> found = new TreeSet<>();
+        Files.walkFileTree(directory, Set.of(), DEPTH, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (file.getFileName().toString().matches("node.*\\.log|.*\\.properties")) {
+                    found.add(file);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            /** A running node deletes files meanwhile. */
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                if (e instanceof NoSuchFileException && !file.equals(directory)) {
+                    return FileVisitResult.CONTINUE;
+                }
+                throw e;
+            }
+        });
+        return List.copyOf(found);
     }
 
     private static byte[] text(Path file) throws IOException {
