@@ -230,6 +230,16 @@ final class RaftFiles {
         return MetadataSnapshots.all(snapshots).stream().findFirst();
     }
 
+    /** Returns all snapshots, the oldest first. Only the newest one is checked. */
+    List<MetadataSnapshots.Snapshot> allSnapshots() throws IOException {
+        return MetadataSnapshots.all(snapshots).reversed();
+    }
+
+    /** Returns the index of the first entry of the log. */
+    OptionalLong firstIndex() throws IOException {
+        return segments().stream().mapToLong(Segment::first).findFirst();
+    }
+
     /** Returns the entry of the last configuration that was applied; the log may have a later one. */
     Optional<LogEntryProto> appliedConfiguration() throws IOException {
         Path file = current.resolve("raft-meta.conf");

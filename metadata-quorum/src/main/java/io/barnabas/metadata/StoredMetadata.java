@@ -2,13 +2,17 @@ package io.barnabas.metadata;
 
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataRules;
+import io.barnabas.metadata.rules.OffsetRewind;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
+import io.barnabas.metadata.rules.group.GroupRecord.CommittedOffset;
+import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +105,15 @@ public final class StoredMetadata {
         return addresses;
     }
 
+    /** See {@link OffsetRewind#of}. */
+    public OffsetRewind offsetRewind(Set<Integer> survivors, Duration lagTime) throws IOException {
+        try {
+            return OffsetRewind.of(new RetainedLog(files, maxEntry), image(), survivors, lagTime);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
     /**
      * Writes a new storage, durably, with a recovered image and the groups of this one. Its term and its index are so high
      * that the listeners take its snapshot in place of all that they have.
@@ -109,7 +122,8 @@ public final class StoredMetadata {
      * @param voter the only voter
      * @param members the Raft addresses of the voter and of the listeners
      */
-    public void writeRecovered(Path target, MetadataImage recovered, int voter, Map<Integer, String> members)
+    public void writeRecovered(
+            Path target, MetadataImage recovered, OffsetRewind rewind, int voter, Map<Integer, String> members)
             throws IOException {
         RaftConfigurationProto.Builder configuration = RaftConfigurationProto.newBuilder();
         members.forEach((node, address) -> {
@@ -133,10 +147,24 @@ public final class StoredMetadata {
             groups.restore(scratch, files.snapshot().flatMap(MetadataSnapshots.Snapshot::groups));
             new Replay(Optional.of(groups));
             groups.skipLostEntries();
+            rewind(groups, rewind);
             new RaftFiles(target).create(entry, ImageCodec.encode(recovered), groups::checkpoint);
         }
         FileUtils.deleteFully(scratch);
         DurableFiles.force(target);
+    }
+
+    /** The log also has commits that were refused, so the store decides which offsets are higher. */
+    private static void rewind(GroupStore groups, OffsetRewind rewind) throws IOException {
+        for (OffsetRewind.Change change : rewind.changes()) {
+            CommittedOffset earlier = change.to();
+            if (groups.offset(earlier.group(), earlier.topic(), earlier.partition())
+                    .filter(stored -> stored.topicId().equals(earlier.topicId()) && stored.offset() > earlier.offset())
+                    .isPresent()) {
+                groups.apply(List.of(
+                        new MetadataCommand.ShardRecords(GroupShards.of(earlier.group()), 0, List.of(earlier))));
+            }
+        }
     }
 
     /** The result of applying the log to the newest snapshot. */
@@ -172,8 +200,7 @@ public final class StoredMetadata {
                 configuration = entry.getConfigurationEntry();
             } else if (entry.hasStateMachineLogEntry()) {
                 try {
-                    apply(CommandCodec.decode(
-                            entry.getStateMachineLogEntry().getLogData().toByteArray()));
+                    apply(RetainedLog.commandOf(entry));
                 } catch (IOException e) {
                     throw new UncheckedIOException(
                             new IOException("metadata entry " + entry.getIndex() + ": " + e.getMessage(), e));

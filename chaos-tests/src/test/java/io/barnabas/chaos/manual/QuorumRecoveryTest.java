@@ -94,7 +94,8 @@ class QuorumRecoveryTest {
                 .pollInSameThread()
                 .untilAsserted(() -> assertThat(operator.run(dryRun).text())
                         .contains("the replicas on nodes 1, 2", "all acknowledged records of 2 partitions")
-                        .containsSubsequence("the newest", "wide:0", "ALL records", "gone:0", "node 3:", "node 5:"));
+                        .containsSubsequence("the newest", "wide:0", "ALL records", "gone:0", "node 3:", "node 5:")
+                        .contains("readers in pair:0 from offset 3 to 0", "readers in wide:0 from offset 1000 to 0"));
         assertThat(named(1, "metadata-")).noneMatch(path -> path.toString().contains("recover"));
 
         assertThat(operator.refused(RECOVER + " --wait 1ms").text()).contains("or repeat the command");
@@ -106,7 +107,6 @@ class QuorumRecoveryTest {
                 .contains("not in the plan: damaged:0 continues with the replica on node 2")
                 .containsOnlyOnce("not in the plan")
                 .contains("its unreadable records are lost", "late:0 on node 2 is not in the metadata")
-                .contains("group readers had read wide:0 up to offset 1000")
                 .contains("reset-offsets GROUP --to-earliest", "These groups may be affected: readers");
         assertThat(operator.refused(RECOVER).text()).contains("needs no recovery");
         operator.followStart(steps.step("On node1, start the node"), 1);
@@ -115,7 +115,7 @@ class QuorumRecoveryTest {
         assertThat(pair.read()).isEqualTo(numbers(COUNT));
         assertThat(gone.read()).isEmpty();
         assertThat(damaged.read()).containsExactly(0, 1, 2, 4);
-        assertThat(committed()).containsOnly(Map.entry(WIDE, 2L * COUNT), Map.entry(PAIR, 3L));
+        assertThat(committed()).containsOnly(Map.entry(WIDE, 0L), Map.entry(PAIR, 0L));
         assertThat(named(1, "metadata-before-recovery-")).hasSize(2);
         SetAsideStore kept = new SetAsideStore();
         kept.load(machines.data(2).resolve("partitions"));

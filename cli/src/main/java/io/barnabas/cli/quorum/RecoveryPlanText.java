@@ -5,17 +5,22 @@ import io.barnabas.cli.shared.Counts;
 import io.barnabas.net.client.HistoryNotes;
 import io.barnabas.net.node.recovery.QuorumRecovery;
 import io.barnabas.net.node.recovery.RecoveryPlan;
+import io.barnabas.net.text.SkippedInput;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The plan of a recovery, in words for the operator who has to agree to it. */
 final class RecoveryPlanText {
 
     private static final int MOST_NUMBERS = 20;
+    private static final int MOST_OFFSETS = 20;
 
     private RecoveryPlanText() {}
 
@@ -75,6 +80,7 @@ final class RecoveryPlanText {
                 || partitions.withoutReplica().contains("_schemas:0")) {
             lines.add("  schemas: records that use them cannot be decoded until you import them with their ids");
         }
+        addGroups(lines, plan.groups());
         lines.add(HistoryNotes.ACCESS);
         if (!nodes.shutOut().isEmpty()) {
             lines.add("Permanently excluded, with all their data (if one of these nodes can still be"
@@ -89,6 +95,31 @@ final class RecoveryPlanText {
                     + ", as with 'barnabas upgrade finish'. All surviving nodes must run this release.");
         }
         return lines;
+    }
+
+    private static void addGroups(List<String> lines, RecoveryPlan.Groups groups) {
+        if (!groups.rewound().isEmpty()) {
+            lines.add("Groups go back to their offsets of "
+                    + Instant.ofEpochMilli(groups.toMs()).truncatedTo(ChronoUnit.SECONDS)
+                    + ", because their later output may be lost. They process some records again:");
+            groups.rewound().stream()
+                    .limit(MOST_OFFSETS)
+                    .forEach(offset -> lines.add("  " + Controls.shown(offset.group()) + " in " + offset.topic() + ":"
+                            + offset.partition() + " from offset " + offset.from() + " to " + offset.to()));
+            if (groups.rewound().size() > MOST_OFFSETS) {
+                lines.add("  and " + (groups.rewound().size() - MOST_OFFSETS) + " more; --output json lists all");
+            }
+        }
+        notRewound(groups).ifPresent(lines::add);
+    }
+
+    /** Returns the warning about the groups that only the operator can rewind. */
+    static Optional<String> notRewound(RecoveryPlan.Groups groups) {
+        return groups.notRewound().isEmpty()
+                ? Optional.empty()
+                : Optional.of("The earlier positions of these groups and queues are unknown, so they are not rewound: "
+                        + Controls.shown(String.join(", ", groups.notRewound())) + ". "
+                        + SkippedInput.warning("a partition that may have lost records"));
     }
 
     /** Adds a sentence about some partitions, and a line for each of their topics. */

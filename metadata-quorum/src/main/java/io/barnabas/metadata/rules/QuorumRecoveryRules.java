@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules;
 
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RecoveryState;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Makes the image with which a cluster goes on after a majority of its voters is lost.
@@ -70,6 +72,8 @@ public final class QuorumRecoveryRules {
         Map<UUID, Integer> factors = replicationFactors(image);
         // An unfinished recovery has already taken replicas away.
         factors.putAll(earlier.replicationFactors());
+        boolean hasSameSurvivors =
+                survivors.keySet().containsAll(earlier.survivors().keySet());
 
         MetadataImage next = image.withFeatureLevel(
                         Math.max(image.featureLevel(), FeatureLevels.Feature.HISTORIES.level()))
@@ -83,9 +87,21 @@ public final class QuorumRecoveryRules {
                                         factors)
                                 .withIncomplete(earlier.incomplete())
                                 .withSalvaged(earlier.salvaged())
+                                .withCovered(hasSameSurvivors ? earlier.covered() : Map.of())
                                 .values());
         return imageOf(MetadataRules.apply(
                 next, new MetadataCommand.BeginHistory(seed, new HistoryCause.QuorumRecovery(self)), index));
+    }
+
+    /** Returns a recovered image that knows for which partitions the groups were rewound. */
+    public static MetadataImage withRewind(MetadataImage recovered, OffsetRewind rewind) {
+        Map<UUID, Set<Integer>> covered = rewind.covered().stream()
+                .collect(Collectors.groupingBy(
+                        id -> recovered.topicOf(id).orElseThrow().id(),
+                        Collectors.mapping(PartitionIds::partition, Collectors.toSet())));
+        return recovered.withConfigs(
+                RecoveryState.RESOURCE,
+                RecoveryState.of(recovered).withCovered(covered).values());
     }
 
     /** Returns the replication factor of each topic, or the one that it was about to get. */

@@ -244,7 +244,13 @@ public sealed interface GroupRecord {
 
         /** Returns this commit with another offset, whose leader epoch is not known. */
         public CommittedOffset movedTo(long other) {
-            return new CommittedOffset(group, topicId, topic, partition, other, -1, metadata, committedMs, expiresMs);
+            return movedTo(other, metadata);
+        }
+
+        /** As {@link #movedTo(long)}, with the metadata that belongs to the other offset. */
+        public CommittedOffset movedTo(long other, String itsMetadata) {
+            return new CommittedOffset(
+                    group, topicId, topic, partition, other, -1, itsMetadata, committedMs, expiresMs);
         }
     }
 

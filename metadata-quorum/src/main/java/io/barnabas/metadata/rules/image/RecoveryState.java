@@ -32,6 +32,7 @@ public record RecoveryState(Map<String, String> values) {
     private static final String REJOINED = "rejoined.ms";
     private static final String INCOMPLETE = "incomplete.";
     private static final String SALVAGED = "salvaged.";
+    private static final String COVERED = "covered.";
     private static final String SURVIVING_INDEX = "surviving.index";
 
     public RecoveryState {
@@ -112,6 +113,11 @@ public record RecoveryState(Map<String, String> values) {
         return partitions(SALVAGED);
     }
 
+    /** The partitions for whose lost records an unfinished recovery has rewound the groups. */
+    public SortedMap<UUID, Set<Integer>> covered() {
+        return partitions(COVERED);
+    }
+
     private SortedMap<UUID, Set<Integer>> partitions(String prefix) {
         return section(
                 prefix,
@@ -127,6 +133,11 @@ public record RecoveryState(Map<String, String> values) {
     /** Returns this state with more {@link #salvaged} partitions. */
     public RecoveryState withSalvaged(Map<UUID, Set<Integer>> more) {
         return with(SALVAGED, more);
+    }
+
+    /** Returns this state with more {@link #covered} partitions. */
+    public RecoveryState withCovered(Map<UUID, Set<Integer>> more) {
+        return with(COVERED, more);
     }
 
     private RecoveryState with(String prefix, Map<UUID, Set<Integer>> more) {
@@ -182,7 +193,8 @@ public record RecoveryState(Map<String, String> values) {
     /** Returns the keys to unset when the recovery is finished. */
     public List<String> keysOfUnfinished() {
         return values.keySet().stream()
-                .filter(key -> Stream.of(FINISHING_NODE, SURVIVING_INDEX, SURVIVOR, FACTOR, INCOMPLETE, SALVAGED)
+                .filter(key -> Stream.of(
+                                FINISHING_NODE, SURVIVING_INDEX, SURVIVOR, FACTOR, INCOMPLETE, SALVAGED, COVERED)
                         .anyMatch(key::startsWith))
                 .sorted()
                 .toList();

@@ -17,34 +17,45 @@ import java.util.stream.Gatherers;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Lowers the offsets of groups and queues that have read further than a shortened log goes. New records get the offsets of the
- * removed ones, and those groups would skip them.
+ * Moves the offsets of groups into the range of their logs, where they would otherwise skip records.
  */
 public record OffsetLimits(MetadataQuorum quorum) {
 
     private static final int RECORDS_AT_ONCE = 500;
 
-    /** An offset of a group that was lowered. */
-    public record Lowered(String group, String topic, int partition, long from, long to) {}
+    /** An offset of a group that was moved. */
+    public record Moved(String group, String topic, int partition, long from, long to) {}
 
     /**
-     * Lowers all offsets that are above the end of their partition.
+     * Lowers the offsets of groups and queues that are above the end of their shortened partition. New records get the offsets of
+     * the removed ones.
      *
      * @throws ExecutionException when the offsets were not written
      */
-    public List<Lowered> lowerTo(Map<TopicPartition, Long> ends) throws InterruptedException, ExecutionException {
+    public List<Moved> lowerTo(Map<TopicPartition, Long> ends) throws InterruptedException, ExecutionException {
+        return limit(Map.of(), ends);
+    }
+
+    /**
+     * As {@link #lowerTo}, and raises the offsets that are below the start of their partition. A consumer would follow its {@code
+     * auto.offset.reset} from there, by default to the end. A queue continues at the start by itself.
+     */
+    public List<Moved> limit(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends)
+            throws InterruptedException, ExecutionException {
         GroupRecords store = quorum.groupRecords();
-        List<Lowered> changes = new ArrayList<>();
+        List<Moved> changes = new ArrayList<>();
         for (int shard = 0; shard < GroupShards.COUNT; shard++) {
             List<GroupRecord> records = new ArrayList<>();
             for (String group : store.groupsWithPositions(shard)) {
                 for (GroupRecord.CommittedOffset offset : store.offsets(group)) {
-                    Long end = ends.get(new TopicPartition(offset.topic(), offset.partition()));
-                    if (end != null
-                            && offset.offset() > end
+                    TopicPartition partition = new TopicPartition(offset.topic(), offset.partition());
+                    // A negative offset means that the group has none.
+                    long start = offset.offset() < 0 ? offset.offset() : starts.getOrDefault(partition, 0L);
+                    long to = Math.min(Math.max(offset.offset(), start), ends.getOrDefault(partition, Long.MAX_VALUE));
+                    if (to != offset.offset()
                             && quorum.image().topic(offset.topicId()).isPresent()) {
-                        records.add(offset.movedTo(end));
-                        changes.add(new Lowered(group, offset.topic(), offset.partition(), offset.offset(), end));
+                        records.add(offset.movedTo(to));
+                        changes.add(new Moved(group, offset.topic(), offset.partition(), offset.offset(), to));
                     }
                 }
                 for (GroupRecord.ShareProgress progress : store.progress(group)) {
@@ -52,7 +63,7 @@ public record OffsetLimits(MetadataQuorum quorum) {
                     if (end != null && progress.endOffset() > end) {
                         records.add(progress.upTo(end));
                         changes.add(
-                                new Lowered(group, progress.topic(), progress.partition(), progress.endOffset(), end));
+                                new Moved(group, progress.topic(), progress.partition(), progress.endOffset(), end));
                     }
                 }
             }

@@ -189,7 +189,7 @@ final class NodeSteps implements ReverseSteps {
     public void lowerOffsets(Map<TopicPartition, Long> ends) throws IOException {
         currentImage();
         try {
-            for (OffsetLimits.Lowered change : new OffsetLimits(broker.quorum()).lowerTo(ends)) {
+            for (OffsetLimits.Moved change : new OffsetLimits(broker.quorum()).lowerTo(ends)) {
                 LOG.info(
                         "link {}: the offset of group {} in {}:{} is lowered from {} to {}",
                         link.name(),

@@ -1,18 +1,24 @@
 package io.barnabas.net.node.recovery;
 
+import io.barnabas.log.PartitionReplica;
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.ReplicaName;
+import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.Causes;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.kafka.PartitionEnds;
 import io.barnabas.net.node.recovery.rules.Loss;
 import io.barnabas.net.text.SkippedInput;
 import io.barnabas.net.topic.OffsetLimits;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets groups back that have read further than a recovered log goes. New records get the offsets of the lost ones, and those
- * groups would skip them. No client may be served meanwhile.
+ * Moves the offsets of groups into the recovered logs, and warns of the losses for which the groups were not rewound. No client
+ * may be served meanwhile.
  */
 public record GroupRewind(Broker broker) {
     private static final Logger LOG = LoggerFactory.getLogger(GroupRewind.class);
@@ -38,10 +44,16 @@ public record GroupRewind(Broker broker) {
      * starting node calls this before its replicas may be elected, so an interrupted call is repeated at the next start.
      */
     public void limitToReturnedLogs() throws IOException, InterruptedException {
-        Map<TopicPartition, Long> ends = returnedEnds();
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (PartitionReplica replica : returnedReplicas()) {
+            TopicPartition partition = new TopicPartition(replica.topic(), replica.partition());
+            starts.put(partition, replica.offsets().logStartOffset());
+            ends.put(partition, replica.offsets().logEndOffset());
+        }
         for (int attempt = 1; !ends.isEmpty(); attempt++) {
             try {
-                limitToLogs(ends).forEach(LOG::warn);
+                limit(starts, ends).forEach(LOG::warn);
                 return;
             } catch (ExecutionException e) {
                 if (attempt == ATTEMPTS) {
@@ -55,19 +67,17 @@ public record GroupRewind(Broker broker) {
         }
     }
 
-    private Map<TopicPartition, Long> returnedEnds() {
+    private List<PartitionReplica> returnedReplicas() {
         MetadataImage image = broker.quorum().image();
-        Map<TopicPartition, Long> ends = new HashMap<>();
+        List<PartitionReplica> replicas = new ArrayList<>();
         broker.partitions()
                 .incarnations()
                 .forEach((id, incarnation) -> image.partitionOf(id)
                         .filter(partition -> waitsFor(partition, new ReplicaName(broker.nodeId(), incarnation)))
                         .flatMap(_ -> broker.partitions().replica(id))
                         .filter(replica -> replica.status().failure().isEmpty())
-                        .ifPresent(replica -> ends.put(
-                                new TopicPartition(replica.topic(), replica.partition()),
-                                replica.offsets().logEndOffset())));
-        return ends;
+                        .ifPresent(replicas::add));
+        return replicas;
     }
 
     /** Whether a partition has had no election since its recovery, and will end where this replica ends. */
@@ -87,17 +97,34 @@ public record GroupRewind(Broker broker) {
      * @throws ExecutionException when the positions were not written
      */
     List<String> limitToLogs(Map<TopicPartition, Long> ends) throws InterruptedException, ExecutionException {
-        return new OffsetLimits(broker.quorum())
-                .lowerTo(ends).stream().map(GroupRewind::sentence).toList();
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        Set<TopicPartition> open = new HashSet<>(ends.keySet());
+        for (int attempt = 1; attempt <= ATTEMPTS && !open.isEmpty(); attempt++) {
+            Thread.sleep(attempt == 1 ? Duration.ZERO : PAUSE);
+            starts.putAll(new PartitionEnds(broker).starts(open).get());
+            open.removeAll(starts.keySet());
+        }
+        List<String> sentences = new ArrayList<>(limit(starts, ends));
+        open.forEach(partition -> sentences.add(partition.topic() + ":" + partition.partition()
+                + " has not reported its start offset. Reset the offsets of its groups if they are below it"));
+        return sentences;
     }
 
-    /**
-     * Names the groups whose offsets may be newer than their output. The metadata has neither a group's earlier offsets nor the
-     * topics that its application writes to, so only the operator can rewind them.
-     *
-     * @param areComplete whether there are no other losses; an earlier release did not store them
-     */
-    Optional<String> warning(List<Loss> losses, boolean areComplete) {
+    private List<String> limit(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends)
+            throws InterruptedException, ExecutionException {
+        return new OffsetLimits(broker.quorum())
+                .limit(starts, ends).stream().map(GroupRewind::sentence).toList();
+    }
+
+    /** Names the groups whose offsets may still be newer than their output, which only the operator can rewind. */
+    Optional<String> warning(List<Loss> all, RecoveryState state) {
+        // An earlier release did not store the losses.
+        boolean areComplete = state.survivingIndex().isPresent();
+        Set<String> covered = PartitionRecovery.names(broker.quorum().image(), state.covered());
+        List<Loss> losses = all.stream()
+                .filter(loss -> loss.extent() != Loss.Extent.NEWEST || !covered.contains(loss.partition()))
+                .filter(loss -> !loss.partition().startsWith(TopicNames.SCHEMAS + ":"))
+                .toList();
         GroupRecords store = broker.quorum().groupRecords();
         Set<String> groups = new TreeSet<>();
         for (int shard = 0; shard < GroupShards.COUNT; shard++) {
@@ -114,8 +141,9 @@ public record GroupRewind(Broker broker) {
                 + String.join(", ", groups).replaceAll("\\p{Cc}", "?"));
     }
 
-    private static String sentence(OffsetLimits.Lowered change) {
+    private static String sentence(OffsetLimits.Moved change) {
         return "group " + change.group() + " had read " + change.topic() + ":" + change.partition() + " up to offset "
-                + change.from() + "; its offset is reset to the end of the recovered log, " + change.to();
+                + change.from() + "; its offset is reset to the " + (change.to() < change.from() ? "end" : "start")
+                + " of the recovered log, " + change.to();
     }
 }

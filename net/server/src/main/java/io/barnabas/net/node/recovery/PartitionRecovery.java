@@ -147,13 +147,19 @@ final class PartitionRecovery {
 
     private List<Loss> lossesOfEarlierAttempts() {
         Set<String> known = losses.stream().map(Loss::partition).collect(Collectors.toSet());
-        return RecoveryState.of(image()).incomplete().entrySet().stream()
-                .flatMap(entry -> image().topic(entry.getKey()).stream()
-                        .flatMap(topic -> entry.getValue().stream().map(number -> topic.name() + ":" + number)))
+        return names(image(), RecoveryState.of(image()).incomplete()).stream()
                 .filter(name -> !known.contains(name))
                 .map(name ->
                         new Loss(name, Loss.Extent.NEWEST, name + " was continued without a majority of its replicas"))
                 .toList();
+    }
+
+    /** Returns names such as {@code orders:0} for the numbers of partitions by topic id. */
+    static Set<String> names(MetadataImage image, Map<UUID, Set<Integer>> partitions) {
+        return partitions.entrySet().stream()
+                .flatMap(entry -> image.topic(entry.getKey()).stream()
+                        .flatMap(topic -> entry.getValue().stream().map(number -> topic.name() + ":" + number)))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Returns the partitions that cannot commit, when all others have their members or nothing has changed for too long. */

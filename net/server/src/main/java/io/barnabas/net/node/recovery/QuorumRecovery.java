@@ -1,6 +1,7 @@
 package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.StoredMetadata;
+import io.barnabas.metadata.rules.OffsetRewind;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
 import io.barnabas.metadata.rules.QuorumRecoveryRules.Fate;
 import io.barnabas.metadata.rules.QuorumSurvey;
@@ -115,8 +116,8 @@ public final class QuorumRecovery implements AutoCloseable {
 
     /** Asks all known nodes, and returns what a recovery would do. Changes nothing. */
     public RecoveryPlan plan() throws IOException, InterruptedException {
-        return plan(
-                survey(search.ask(addresses(), callers)), BackupComparison.of(metadata.image(), metadata.lastTerm()));
+        QuorumSurvey survey = survey(search.ask(addresses(), callers));
+        return plan(survey, rewind(survey), BackupComparison.of(metadata.image(), metadata.lastTerm()));
     }
 
     /** Returns the places where nodes may be, the most likely first. */
@@ -184,7 +185,7 @@ public final class QuorumRecovery implements AutoCloseable {
                 && metadata.voters().equals(Set.of(config.nodeId()));
     }
 
-    private RecoveryPlan plan(QuorumSurvey survey, BackupComparison backup) throws IOException {
+    private RecoveryPlan plan(QuorumSurvey survey, OffsetRewind rewind, BackupComparison backup) throws IOException {
         SortedSet<Integer> withoutMetadata = survey.survivors();
         withoutMetadata.removeAll(survey.holders());
         SortedMap<Integer, String> shutOut = new TreeMap<>();
@@ -206,7 +207,15 @@ public final class QuorumRecovery implements AutoCloseable {
                 new RecoveryPlan.Nodes(
                         config.nodeId(), new TreeSet<>(metadata.voters()), survey.holders(), withoutMetadata, shutOut),
                 partitions(image, survey.holders()),
+                RecoveryPlan.Groups.of(rewind),
                 backup);
+    }
+
+    /** The log of an unfinished recovery has no earlier offsets, and its first attempt has rewound the groups. */
+    private OffsetRewind rewind(QuorumSurvey survey) throws IOException {
+        return RecoveryState.of(metadata.image()).isUnfinished()
+                ? OffsetRewind.NONE
+                : metadata.offsetRewind(survey.holders(), config.log().lagTime());
     }
 
     private RecoveryPlan.Partitions partitions(MetadataImage image, Set<Integer> survivors) throws IOException {
@@ -253,7 +262,8 @@ public final class QuorumRecovery implements AutoCloseable {
     public Path apply(RecoveryPlan agreed) throws IOException, InterruptedException {
         SurvivorSearch.Result found = search.ask(addresses(), callers);
         QuorumSurvey survey = survey(found);
-        RecoveryPlan.Nodes nodes = plan(survey, agreed.backup()).nodes();
+        OffsetRewind rewind = rewind(survey);
+        RecoveryPlan.Nodes nodes = plan(survey, rewind, agreed.backup()).nodes();
         if (!nodes.survivors().equals(agreed.nodes().survivors())
                 || !nodes.withoutMetadata().equals(agreed.nodes().withoutMetadata())) {
             throw new IOException("the set of responding nodes has just changed to " + survey.survivors()
@@ -269,12 +279,13 @@ public final class QuorumRecovery implements AutoCloseable {
                 only(addresses, nodes.shutOut().keySet()),
                 metadata.lastIndex() + QuorumRecoveryRules.SKIPPED_INDEXES,
                 new SecureRandom().nextLong());
+        recovered = QuorumRecoveryRules.withRewind(recovered, rewind);
 
         RecoveryFiles files = RecoveryFiles.of(directories);
         RecoveryEpoch next =
                 nextEpoch(survey.survivors(), agreed.nodes().shutOut().keySet());
         Path draft = files.newDraft();
-        metadata.writeRecovered(draft, recovered, config.nodeId(), only(addresses, survey.holders()));
+        metadata.writeRecovered(draft, recovered, rewind, config.nodeId(), only(addresses, survey.holders()));
         // An earlier release must not open the directory from now on: it would not know the epoch.
         directories.metadata().follow(recovered);
         files.commit(draft, next);

@@ -116,9 +116,7 @@ public final class RecoveryFinisher implements AutoCloseable {
         for (String change : new GroupRewind(broker).limitToLogs(result.ends())) {
             tell(change);
         }
-        new GroupRewind(broker)
-                .warning(result.losses(), state.survivingIndex().isPresent())
-                .ifPresent(this::tell);
+        new GroupRewind(broker).warning(result.losses(), state).ifPresent(this::tell);
         propose(new MetadataCommand.SetReplicationFactors(state.replicationFactors()));
         for (int node : lostNodes(state)) {
             if (propose(new MetadataCommand.UnregisterNode(node)) instanceof CommandResult.Refused) {

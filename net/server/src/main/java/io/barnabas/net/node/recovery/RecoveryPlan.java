@@ -1,7 +1,9 @@
 package io.barnabas.net.node.recovery;
 
+import io.barnabas.metadata.rules.OffsetRewind;
 import io.barnabas.net.backup.BackupComparison;
 import io.barnabas.net.node.recovery.rules.Loss;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -24,6 +26,7 @@ public record RecoveryPlan(
         List<String> offlineDirectories,
         Nodes nodes,
         Partitions partitions,
+        Groups groups,
         BackupComparison backup) {
 
     /** Returns a sentence for each loss that this plan did not announce. */
@@ -64,4 +67,33 @@ public record RecoveryPlan(
      * @param unknown the replicas on this node's disks that belong to no partition of the metadata
      */
     public record Partitions(int complete, List<String> minority, List<String> withoutReplica, List<String> unknown) {}
+
+    /**
+     * The fate of the groups whose output may be lost; see {@link OffsetRewind}.
+     *
+     * @param toMs the time of the last commits that are kept
+     * @param notRewound the groups and queues whose earlier positions are unknown
+     */
+    public record Groups(long toMs, List<Rewound> rewound, SortedSet<String> notRewound) {
+
+        static Groups of(OffsetRewind rewind) {
+            return new Groups(
+                    rewind.toMs(),
+                    rewind.changes().stream()
+                            .map(change -> new Rewound(
+                                    change.to().group(),
+                                    change.to().topic(),
+                                    change.to().partition(),
+                                    change.from(),
+                                    change.to().offset()))
+                            .sorted(Comparator.comparing(Rewound::group)
+                                    .thenComparing(Rewound::topic)
+                                    .thenComparingInt(Rewound::partition))
+                            .toList(),
+                    rewind.unknownGroups());
+        }
+    }
+
+    /** An offset that goes back. */
+    public record Rewound(String group, String topic, int partition, long from, long to) {}
 }

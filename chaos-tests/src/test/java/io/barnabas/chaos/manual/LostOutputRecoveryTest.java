@@ -1,0 +1,79 @@
+package io.barnabas.chaos.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.cli.shared.ClusterClient;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An application's offsets survive the loss of a majority, and its output does not. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("cluster")
+class LostOutputRecoveryTest {
+    private static final String RECOVER = "barnabas quorum recover --config node.properties";
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final TopicPartition INVOICES = new TopicPartition("invoices", 0);
+
+    @TempDir
+    Path directory;
+
+    private Machines machines;
+
+    @AfterEach
+    void stop() throws Exception {
+        machines.stopAll();
+    }
+
+    @Test
+    void theGroupReadsAgainAllInputThatIsLeft() throws Exception {
+        machines = new Machines(directory, 3, Map.of("balance.mode", "off"));
+        Operator operator = new Operator(machines);
+        Records.create(machines, "orders", 5, 1);
+        Records.create(machines, "invoices", 5, 2, 3);
+        try (Admin admin = new ClusterClient(machines.bootstrap()).admin()) {
+            admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(2)))
+                    .all()
+                    .get();
+            admin.alterConsumerGroupOffsets("invoicing", Map.of(ORDERS, new OffsetAndMetadata(5)))
+                    .all()
+                    .get();
+            admin.alterConsumerGroupOffsets("billing", Map.of(INVOICES, new OffsetAndMetadata(5)))
+                    .all()
+                    .get();
+        }
+        // Node 1 has the offsets once it serves a later topic.
+        Records.create(machines, "later", 1, 1);
+        machines.stopAll();
+
+        assertThat(operator.type(1, RECOVER + " --dry-run --output json").text())
+                .containsPattern("\"group\" ?: ?\"invoicing\"");
+        assertThat(operator.type(1, RECOVER + " --yes").text())
+                .contains("Groups go back to their offsets of", "invoicing in orders:0 from offset 5 to 0")
+                .contains("its offset is reset to the start of the recovered log, 2")
+                .contains("group billing had read invoices:0 up to offset 5; its offset is reset to the end")
+                .contains("The cluster is recovered");
+
+        machines.start(1);
+        machines.awaitServing();
+        try (Admin admin = new ClusterClient(machines.bootstrap()).admin()) {
+            assertThat(offsetsOf(admin, "invoicing")).isEqualTo(Map.of(ORDERS, new OffsetAndMetadata(2)));
+            assertThat(offsetsOf(admin, "billing")).isEqualTo(Map.of(INVOICES, new OffsetAndMetadata(0)));
+        }
+    }
+
+    private static Map<TopicPartition, OffsetAndMetadata> offsetsOf(Admin admin, String group) throws Exception {
+        return admin.listConsumerGroupOffsets(group)
+                .partitionsToOffsetAndMetadata()
+                .get();
+    }
+}
