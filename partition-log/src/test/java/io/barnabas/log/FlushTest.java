@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.DiskFaults;
+import io.barnabas.seeds.LiveFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,6 +99,24 @@ class FlushTest {
             long synced = disk.syncs();
             leader.append(Batches.of("more"), Acks.MAJORITY).get(60, TimeUnit.SECONDS);
             await().atMost(Duration.ofMinutes(3)).until(() -> disk.syncs() > synced);
+        }
+    }
+
+    @Test
+    void aStopDuringASyncInTheBackgroundIsClean() throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.ASYNC, id -> disk)) {
+            PartitionReplica leader = hosts.leader(hosts.create("t", LogConfig.DEFAULT));
+            disk.holdSyncs();
+            leader.append(Batches.of("v"), Acks.MAJORITY).get(60, TimeUnit.SECONDS);
+            await().until(() -> disk.heldSyncs() == 1);
+
+            Thread stopping = Thread.ofPlatform().start(() -> hosts.stop(1));
+            await().until(() ->
+                    leader.append(Batches.of("late"), Acks.MAJORITY).join() instanceof AppendOutcome.Refused);
+            disk.releaseSyncs();
+            stopping.join();
+
+            await().until(() -> LiveFiles.in(directory).stream().anyMatch(file -> file.endsWith("clean-shutdown")));
         }
     }
 

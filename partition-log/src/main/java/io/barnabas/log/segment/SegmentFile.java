@@ -237,10 +237,28 @@ final class SegmentFile {
         return another;
     }
 
+    private interface Operation<T> {
+        T on(FileChannel channel) throws IOException;
+    }
+
+    /** Runs an operation, and repeats it if the interrupt of another thread closes the channel under it. */
+    private <T> T run(boolean toWrite, Operation<T> operation) throws IOException {
+        while (true) {
+            FileChannel used = channel(toWrite);
+            try {
+                return operation.on(used);
+            } catch (ClosedChannelException e) {
+                if (used.isOpen() || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     long size() throws IOException {
         pin();
         try {
-            return created ? channel().size() : 0;
+            return created ? run(false, FileChannel::size) : 0;
         } finally {
             release();
         }
@@ -248,35 +266,20 @@ final class SegmentFile {
 
     /** Fills {@code into} from {@code position} as far as the file goes, and returns the number of bytes read. */
     int read(ByteBuffer into, long position) throws IOException {
+        int start = into.position();
         pin();
         try {
-            return readPinned(into, position);
-        } finally {
-            release();
-        }
-    }
-
-    private int readPinned(ByteBuffer into, long position) throws IOException {
-        int start = into.position();
-        for (boolean again = true; ; again = false) {
-            try {
-                FileChannel from = channel();
-                long at = position + (into.position() - start);
-                while (into.hasRemaining()) {
-                    int read = from.read(into, at);
-                    if (read < 0) {
-                        break;
-                    }
-                    at += read;
+            return run(false, from -> {
+                boolean isAtEnd = false;
+                while (into.hasRemaining() && !isAtEnd) {
+                    isAtEnd = from.read(into, position + (into.position() - start)) < 0;
                 }
                 return into.position() - start;
-            } catch (ClosedChannelException e) {
-                if (!again || Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
-            } catch (IOException e) {
-                throw DiskFault.of(path, e);
-            }
+            });
+        } catch (IOException e) {
+            throw DiskFault.of(path, e);
+        } finally {
+            release();
         }
     }
 
@@ -288,14 +291,18 @@ final class SegmentFile {
     void write(ByteBuffer[] bytes, long position) throws IOException {
         pin();
         try {
-            write(bytes, position, channel(true));
+            run(true, to -> write(bytes, position, to));
+            for (ByteBuffer part : bytes) {
+                part.position(part.limit());
+            }
         } finally {
             unsynced = true;
             release();
         }
     }
 
-    private void write(ByteBuffer[] bytes, long position, FileChannel to) throws IOException {
+    /** Leaves the buffers as they are, and returns their size. */
+    private int write(ByteBuffer[] bytes, long position, FileChannel to) throws IOException {
         int size = 0;
         for (ByteBuffer part : bytes) {
             size += part.remaining();
@@ -306,17 +313,18 @@ final class SegmentFile {
         try {
             to.position(position);
             for (ByteBuffer part : bytes) {
-                while (part.hasRemaining()) {
-                    int length = Math.min(part.remaining(), staging.remaining());
-                    staging.put(staging.position(), part, part.position(), length);
+                for (int at = part.position(); at < part.limit(); ) {
+                    int length = Math.min(part.limit() - at, staging.remaining());
+                    staging.put(staging.position(), part, at, length);
                     staging.position(staging.position() + length);
-                    part.position(part.position() + length);
+                    at += length;
                     if (!staging.hasRemaining()) {
                         writeOut(staging, to);
                     }
                 }
             }
             writeOut(staging, to);
+            return size;
         } catch (IOException e) {
             throw DiskFault.of(path, e);
         } finally {
@@ -338,7 +346,7 @@ final class SegmentFile {
         pin();
         try {
             if (created) {
-                channel().truncate(size);
+                run(false, open -> open.truncate(size));
             }
         } catch (IOException e) {
             throw DiskFault.of(path, e);
@@ -362,7 +370,7 @@ final class SegmentFile {
         }
         pin();
         try {
-            return !created || force(channel());
+            return !created || run(false, this::force);
         } finally {
             release();
         }

@@ -13,8 +13,7 @@ import io.barnabas.log.rules.RetentionRule;
 import io.barnabas.log.segment.SegmentLog;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -46,7 +45,7 @@ public final class ReplicaChores implements AutoCloseable {
     private final FilterBuilding filters;
     private final Supplier<? extends List<? extends KeptReplica>> toRetain;
     private long retainedEarlyNs = System.nanoTime();
-    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
             2, Thread.ofPlatform().daemon().name("log-upkeep-", 0).factory());
 
     /**
@@ -175,6 +174,8 @@ public final class ReplicaChores implements AutoCloseable {
         scrubber.close();
         filters.close();
         cleaner.close();
-        timer.shutdownNow();
+        // An interrupt would fail the log that is being synced, which then could not write its last batches.
+        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        timer.shutdown();
     }
 }
