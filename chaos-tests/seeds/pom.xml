@@ -12,4 +12,17 @@
 
   <artifactId>test-seeds</artifactId>
   <description>Seeds and other helpers for the tests of all modules</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
 </project>
