@@ -5,8 +5,10 @@ import static io.barnabas.log.TieredPartition.DAY_MS;
 import static io.barnabas.log.TieredPartition.DIRECTORY;
 import static io.barnabas.log.TieredPartition.MANIFEST;
 import static io.barnabas.log.TieredPartition.until;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.TransactionEnd;
@@ -288,6 +290,40 @@ class TieredRepairTest {
 
             assertThat(own.readAll()).hasSize(51).isEqualTo(own.written);
             assertThat(own.manifest().abandoned().isEmpty()).isEqualTo(isClaimedByHand);
+        }
+    }
+
+    @Test
+    void aRepairFromTheUploadsOfARivalSetsTheLocalRecordsAside() throws Exception {
+        try (TieredPartition own = backedUp(30);
+                TieredPartition rival =
+                        new TieredPartition(directory.resolve("rival"), 1, BACKED_UP.with(LogConfig.Tiering.OFF))) {
+            rival.hosts.skipEpochsTo(10_000);
+            rival.changeLeader();
+            rival.store.objects().putAll(own.store.objects());
+            rival.hosts.configure(rival.id, RECOVERED);
+            awaitRepair(rival);
+            rival.write(20);
+            rival.awaitIntactBucket();
+            assertThat(rival.hosts.host(1).setAside().list()).isEmpty();
+            rival.hosts.stop(1);
+            own.store.fail("put");
+            own.write(5);
+            own.hosts.stop(1);
+            own.store.fail();
+            own.store.objects().putAll(rival.store.objects());
+            own.hosts.configure(own.id, RECOVERED);
+            own.hosts.start(1);
+            awaitRepair(own);
+
+            assertThat(own.readAll()).hasSize(50).endsWith(rival.written.getLast());
+            SetAsideLog kept = own.hosts.host(1).setAside().list().getFirst();
+            assertThat(own.hosts.host(1).setAside().list()).containsExactly(kept);
+            assertThat(kept.reason()).isEqualTo(SetAsideLog.Reason.OVERWRITTEN);
+            assertThat(Files.readString(kept.path().resolve("log/00000000000000000030.log"), ISO_8859_1))
+                    .contains(own.written.subList(30, 35).stream()
+                            .map(line -> line.substring(3))
+                            .toList());
         }
     }
 

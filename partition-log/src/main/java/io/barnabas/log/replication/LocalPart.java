@@ -11,6 +11,7 @@ import io.barnabas.log.PartitionReplica.TimestampOffset;
 import io.barnabas.log.ProducerContext;
 import io.barnabas.log.ReadOutcome;
 import io.barnabas.log.TrimOutcome;
+import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchHeader;
@@ -131,6 +132,18 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
         TransactionEnd end = new TransactionEnd(
                 producer.producerId(), producer.epoch(), false, producer.endNumber(), TransactionEnd.ToldBy.NOTHING);
         commit(TransactionMarker.of(end, environment.clockMs().getAsLong()), new PendingAppend.Origin.Marker(end));
+    }
+
+    @Override
+    public void setAside(long fromOffset, long toOffset) throws IOException {
+        ReplicaLog log = log();
+        LogDirectories directories = environment.directories();
+        TruncatedRecords records =
+                new TruncatedRecords(directories.home(replica.partitionId()).root(), log, fromOffset, false);
+        if (log.exclusively(() -> records.keepOverwritten(directories.setAside(), replica, toOffset))
+                .isEmpty()) {
+            throw new IOException(replica + " has stopped");
+        }
     }
 
     private void commit(ByteBuffer batch, PendingAppend.Origin origin) throws IOException {

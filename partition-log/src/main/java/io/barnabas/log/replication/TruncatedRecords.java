@@ -3,6 +3,7 @@ package io.barnabas.log.replication;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.PartitionProperties;
 import io.barnabas.log.directory.SetAsideLog.Reason;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.utils.Utils;
@@ -52,7 +54,7 @@ record TruncatedRecords(Path root, ReplicaLog log, long offset, boolean isReset)
             FILES.syncDirectory(requireNonNull(root.getParent()));
             return;
         }
-        save(store, replica, generation, Reason.REVERSED);
+        save(store, replica, generation, Optional.empty(), Reason.REVERSED);
     }
 
     /** Sets aside the records of a running follower that its leader lacks, durably. */
@@ -64,7 +66,7 @@ record TruncatedRecords(Path root, ReplicaLog log, long offset, boolean isReset)
                     new TruncatedRecords(directories.home(replica.partitionId()).root(), log, offset, isReset);
             log.exclusively(() -> {
                 if (offset < log.segments().logEndOffset()) {
-                    records.save(directories.setAside(), replica, 0, Reason.DIVERGED);
+                    records.save(directories.setAside(), replica, 0, Optional.empty(), Reason.DIVERGED);
                 }
                 return true;
             });
@@ -73,7 +75,33 @@ record TruncatedRecords(Path root, ReplicaLog log, long offset, boolean isReset)
         }
     }
 
-    private void save(SetAsideStore store, PartitionReplica replica, long generation, Reason reason)
+    /**
+     * Sets the records aside, durably, if the uploads that end at {@code toOffset} overwrite any; returns whether they do. The
+     * last such record identifies an earlier attempt, since a repair appends only markers and empty batches.
+     */
+    boolean keepOverwritten(SetAsideStore store, PartitionReplica replica, long toOffset) throws IOException {
+        AtomicReference<EpochEnd> last = new AtomicReference<>();
+        log.segments().scan(offset, toOffset, (batch, _) -> {
+            if (batch.recordCount() > 0 && !batch.isControl()) {
+                last.set(new EpochEnd(batch.partitionLeaderEpoch(), batch.nextOffset()));
+            }
+        });
+        Optional<EpochEnd> end = Optional.ofNullable(last.get());
+        if (store.list().stream()
+                .anyMatch(kept -> kept.reason() == Reason.OVERWRITTEN
+                        && kept.partitionId().equals(replica.partitionId())
+                        && kept.committed().equals(end))) {
+            FILES.syncDirectory(requireNonNull(root.getParent()));
+        } else if (end.isPresent()) {
+            LOG.error(
+                    "{}: the remote storage has other records from offset {} on; setting these aside", replica, offset);
+            save(store, replica, 0, end, Reason.OVERWRITTEN);
+        }
+        return end.isPresent();
+    }
+
+    private void save(
+            SetAsideStore store, PartitionReplica replica, long generation, Optional<EpochEnd> end, Reason reason)
             throws IOException {
         Path draft = SetAsideStore.draftOf(root);
         try {
@@ -81,7 +109,7 @@ record TruncatedRecords(Path root, ReplicaLog log, long offset, boolean isReset)
             writeLog(Files.createDirectories(draft.resolve(LocalReplica.LOG_DIRECTORY)));
             new PartitionProperties(replica.topic(), replica.partition()).write(draft);
             syncAll(draft);
-            store.add(draft, replica.partitionId(), generation, Optional.empty(), reason);
+            store.add(draft, replica.partitionId(), generation, end, reason);
         } finally {
             Utils.delete(draft.toFile());
         }

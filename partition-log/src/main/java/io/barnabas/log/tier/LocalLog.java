@@ -69,8 +69,19 @@ public interface LocalLog {
     /** Appends a marker that aborts a producer's open transaction, as {@link #extendTo} appends. */
     void abort(ProducerEntry producer) throws IOException;
 
+    /** Sets the log aside from an offset on, durably, if it has records up to another that are not set aside yet. */
+    void setAside(long fromOffset, long toOffset) throws IOException;
+
     /** Gives up the leadership. The next election of this replica is for an epoch above the given one. */
     void resignForEpochAbove(int leaderEpoch);
+
+    /** As {@link Manifest#agreedEnd}. An epoch that is older than the whole local log has ended by the local start. */
+    default long agreedEnd(Manifest manifest) {
+        return manifest.agreedEnd(listed -> {
+            EpochEnd end = endOf(listed);
+            return end.leaderEpoch() < 0 ? new EpochEnd(listed, offsets().localStartOffset()) : end;
+        });
+    }
 
     /**
      * Returns the offsets of a manifest that this log has too. That is all from the local start on, unless the log was
@@ -79,7 +90,7 @@ public interface LocalLog {
     default OffsetRange rangeOf(Manifest manifest) {
         Offsets offsets = offsets();
         long end = config().tiering().needsRepair()
-                ? Math.min(manifest.agreedEnd(this::endOf), offsets.logEndOffset())
+                ? Math.min(agreedEnd(manifest), offsets.logEndOffset())
                 : manifest.endOffset();
         return new OffsetRange(offsets.localStartOffset(), end);
     }

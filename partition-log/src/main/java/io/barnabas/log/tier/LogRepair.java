@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Repairs a recovered log from the store, before its leader serves. The log may end early, have gaps where its files were
  * damaged, or have records that were never committed. The local part is deleted up to the last segment that differs from its
- * object, so those offsets are read from the store from then on. The repair can be interrupted and repeated.
+ * object, so those offsets are read from the store from then on. Local records of other leaders than the uploaded ones are
+ * set aside first: the uploads may be those of a rival history. The repair can be interrupted and repeated.
  */
 record LogRepair(
         LocalLog local,
@@ -39,6 +40,9 @@ record LogRepair(
             long replacedTo = Math.min(to, shared.to());
             if (retention.check(manifest, from, replacedTo) < replacedTo) {
                 throw new IOException("an object is damaged, and is uploaded again from the local log");
+            }
+            if (shared.to() < to) {
+                local.setAside(Math.max(shared.from(), shared.to()), to);
             }
             endTransactionsBelow(to);
             local.extendTo(to);

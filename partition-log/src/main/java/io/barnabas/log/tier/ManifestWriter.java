@@ -1,6 +1,5 @@
 package io.barnabas.log.tier;
 
-import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.log.rules.OffsetRange;
 import io.barnabas.log.store.ObjectStore;
@@ -226,7 +225,7 @@ final class ManifestWriter {
         OffsetRange remoteOnly = new OffsetRange(replicated.known().orElse(localStart), localStart);
         if (local.config().tiering().needsRepair()
                 || found.stamp().writtenMs() < replicated.rivalGivenUpMs()
-                        && found.preserves(remoteOnly, agreedEnd(found, localStart))) {
+                        && found.preserves(remoteOnly, local.agreedEnd(found))) {
             // The writer's history may use the epochs that follow its own. Half of all epochs are left to elections.
             int skip =
                     writer < Integer.MAX_VALUE / 2 ? ThreadLocalRandom.current().nextInt(MAX_SKIPPED_EPOCHS) : 0;
@@ -236,18 +235,10 @@ final class ManifestWriter {
                 + epoch + "; after a 'quorum recover', see docs/operate/recover/rival-histories.md");
     }
 
-    /** As {@link Manifest#agreedEnd}. An epoch that is older than the whole local log has ended by the local start. */
-    private long agreedEnd(Manifest manifest, long localStart) {
-        return manifest.agreedEnd(listed -> {
-            EpochEnd end = local.endOf(listed);
-            return end.leaderEpoch() < 0 ? new EpochEnd(listed, localStart) : end;
-        });
-    }
-
     /** Returns a manifest that reaches the local log's start, and lists nothing beyond it that the log lacks. */
     private Manifest followingLog(Manifest manifest, long localStart) throws IOException {
         long agreed = Math.clamp(
-                agreedEnd(manifest, localStart),
+                local.agreedEnd(manifest),
                 localStart,
                 Math.max(localStart, local.offsets().logEndOffset()));
         requireLeader();

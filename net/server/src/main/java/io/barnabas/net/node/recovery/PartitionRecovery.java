@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.client.HeldReplica;
+import io.barnabas.net.client.SetAsideMessages;
 import io.barnabas.net.health.HealthCheck;
 import io.barnabas.net.health.rules.Cause;
 import io.barnabas.net.health.rules.PartitionHealth;
@@ -55,6 +56,7 @@ final class PartitionRecovery {
     private final Set<Loss> losses = new LinkedHashSet<>();
     private final Set<UUID> chosenTwice = new HashSet<>();
     private final Set<TopicPartition> repaired = new HashSet<>();
+    private Set<SetAsideMessages.Log> overwrittenEarlier = Set.of();
 
     /**
      * The state of the partitions in the end.
@@ -83,6 +85,7 @@ final class PartitionRecovery {
     void choose() throws InterruptedException, ExecutionException {
         progress.waitsFor("the surviving nodes to list their replicas");
         Map<UUID, List<HeldReplica>> held = election.survey(survivors());
+        overwrittenEarlier = election.overwritten(survivors());
         choose(image().partitionIds(partition -> partition.recovery().isPresent()), held);
         held.values().stream()
                 .flatMap(List::stream)
@@ -142,7 +145,26 @@ final class PartitionRecovery {
                 progress.did(name + " was refilled from the remote storage, and now ends at offset " + end);
             }
         }
+        all.addAll(lossesToUploads());
         return new Result(ends, failures, all);
+    }
+
+    private List<Loss> lossesToUploads() throws InterruptedException, ExecutionException {
+        if (repaired.isEmpty()) {
+            return List.of();
+        }
+        return election.overwritten(survivors()).stream()
+                .filter(log -> !overwrittenEarlier.contains(log))
+                .map(log -> log.topic() + ":" + log.partition())
+                .distinct()
+                .sorted()
+                .map(name -> new Loss(
+                        name,
+                        Loss.Extent.HELD,
+                        name
+                                + " continues with uploaded records that differ from a survivor's, perhaps those of a rival"
+                                + " history. The survivor's records are set aside; see 'barnabas set-aside list'"))
+                .toList();
     }
 
     private List<Loss> lossesOfEarlierAttempts() {

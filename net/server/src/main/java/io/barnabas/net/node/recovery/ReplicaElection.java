@@ -1,5 +1,6 @@
 package io.barnabas.net.node.recovery;
 
+import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.Continuation;
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -10,12 +11,14 @@ import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.client.HeldReplica;
 import io.barnabas.net.client.ReplicaCondition;
+import io.barnabas.net.client.SetAsideMessages;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.node.recovery.rules.PartitionChoice;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +56,31 @@ record ReplicaElection(Broker broker) {
             held.addAll(HeldReplica.in(id, answer));
         }
         return held.stream().collect(Collectors.groupingBy(HeldReplica::partitionId));
+    }
+
+    /** Returns the logs that the survivors have set aside because the remote storage has other records. */
+    Set<SetAsideMessages.Log> overwritten(Set<Integer> survivors) throws InterruptedException, ExecutionException {
+        Set<SetAsideMessages.Log> logs = new HashSet<>();
+        for (int id : survivors) {
+            NodeInfo node = broker.quorum().image().node(id).orElseThrow();
+            DescribeLogDirsResponseData answer = (DescribeLogDirsResponseData) broker.peers()
+                    .ask(
+                            node,
+                            ReplicaCondition.FIRST_VERSION,
+                            SetAsideMessages.request(
+                                    SetAsideMessages.Query.of(SetAsideMessages.Action.LIST, List.of())),
+                            TIMEOUT)
+                    .get();
+            try {
+                logs.addAll(SetAsideMessages.answerIn(answer, SetAsideMessages.Listing.class)
+                        .content()
+                        .logs());
+            } catch (IOException e) {
+                throw new ExecutionException(e);
+            }
+        }
+        logs.removeIf(log -> !log.reason().equals(SetAsideLog.Reason.OVERWRITTEN.description()));
+        return logs;
     }
 
     /** Chooses for some partitions, and returns when the metadata has the result. */
