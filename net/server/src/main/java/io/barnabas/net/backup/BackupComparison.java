@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The result of comparing a stopped node's metadata with the newest backup in the remote storage.
@@ -34,9 +35,11 @@ public record BackupComparison(List<String> notes, List<String> differences) {
         List<String> notes = new ArrayList<>();
         List<String> differences = List.of();
         Optional<ObjectStore> store = new ClusterStorage().at(image);
+        // A history that was given up has left backups of higher terms. This node has all that its own had by then.
+        long rejoinedMs = RecoveryState.of(image).rejoinedMs();
         try {
             if (store.isPresent()) {
-                differences = newest(store.get(), notes)
+                differences = newest(store.get(), name -> name.term() > lastTerm && name.timeMs() < rejoinedMs, notes)
                         .map(backup -> compare(backup, image, lastTerm, notes))
                         .orElse(List.of());
             }
@@ -46,11 +49,13 @@ public record BackupComparison(List<String> notes, List<String> differences) {
         return new BackupComparison(List.copyOf(notes), differences);
     }
 
-    private static Optional<MetadataBackup> newest(ObjectStore store, List<String> notes) throws IOException {
+    private static Optional<MetadataBackup> newest(
+            ObjectStore store, Predicate<BackupName> isGivenUp, List<String> notes) throws IOException {
         ObjectStore.requireMarker(store);
         BackupDirectory backups = new BackupDirectory(store);
         // The clocks of two leaders may disagree.
         List<BackupName> oldestFirst = backups.names().stream()
+                .filter(isGivenUp.negate())
                 .sorted(Comparator.comparingLong(BackupName::term))
                 .toList();
         Optional<MetadataBackup> newest =

@@ -6,6 +6,7 @@ import io.barnabas.log.store.ObjectStore;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.backup.rules.BackupDifferences;
 import io.barnabas.net.backup.rules.BackupEntry;
 import io.barnabas.net.backup.rules.BackupFormat;
@@ -83,6 +84,16 @@ class BackupComparisonTest {
         assertThat(BackupComparison.of(recovered, QuorumRecoveryRules.SKIPPED_TERMS)
                         .differences())
                 .containsExactly(DIFFERENCE);
+    }
+
+    @Test
+    void theBackupsOfAHistoryThatWasGivenUpDoNotHideThoseOfThisOne() throws IOException {
+        backup(4, QuorumRecoveryRules.SKIPPED_TERMS, 11);
+        backup(6_000, 3, 11);
+        image = image.withConfigs(
+                RecoveryState.RESOURCE, RecoveryState.of(image).ofRejoin(5));
+
+        assertThat(BackupComparison.of(image, 2).notes().getFirst()).contains("1970-01-01T00:00:06Z is newer");
     }
 
     @Test
