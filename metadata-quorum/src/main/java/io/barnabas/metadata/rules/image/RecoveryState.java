@@ -30,6 +30,7 @@ public record RecoveryState(Map<String, String> values) {
     private static final String RETURNED = "returned.";
     private static final String RIVAL = "rival.";
     private static final String REJOINED = "rejoined.ms";
+    private static final String GIVEN_UP = "given.up";
     private static final String INCOMPLETE = "incomplete.";
     private static final String SALVAGED = "salvaged.";
     private static final String COVERED = "covered.";
@@ -181,6 +182,16 @@ public record RecoveryState(Map<String, String> values) {
     /** Returns the value to set for a node that rejoined at a time; empty unless that raises {@link #rejoinedMs}. */
     public Map<String, String> ofRejoin(long timeMs) {
         return timeMs > rejoinedMs() ? Map.of(REJOINED, Long.toString(timeMs)) : Map.of();
+    }
+
+    /** The text of the later history that a node has last left for this one. */
+    public Optional<String> givenUp() {
+        return Optional.ofNullable(values.get(GIVEN_UP));
+    }
+
+    /** Returns the value to set for {@link #givenUp}. */
+    public static Map<String, String> ofGivenUp(String history) {
+        return Map.of(GIVEN_UP, history);
     }
 
     /** Returns the keys to unset when a rival or excluded node has rejoined. */

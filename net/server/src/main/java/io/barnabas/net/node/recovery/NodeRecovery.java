@@ -12,12 +12,14 @@ import io.barnabas.net.raft.RecoveryEpoch.Claim;
 import io.barnabas.net.raft.RecoveryGate;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +35,7 @@ public final class NodeRecovery implements RecoveryGate {
 
     private final int nodeId;
     private final RecoveryFiles files;
+    private final RejoinMark mark;
     private final Runnable restart;
 
     /** The history that the node has left by a {@link Rejoin}. */
@@ -47,11 +50,16 @@ public final class NodeRecovery implements RecoveryGate {
 
     private volatile RecoveryEpoch own;
 
+    /** The history that another node has left for this one. Its remaining nodes must not stop this node. */
+    private volatile RecoveryEpoch givenUp;
+
     private NodeRecovery(DataDirectories directories, RecoveryEpoch own, Runnable restart) throws IOException {
-        Optional<RecoveryEpoch> rejoinedFrom = new RejoinMark(directories).left();
+        this.mark = new RejoinMark(directories);
+        this.givenUp = mark.givenUp().orElse(RecoveryEpoch.NONE);
+        Optional<RecoveryEpoch> rejoinedFrom = mark.left();
         this.left = rejoinedFrom.orElse(RecoveryEpoch.NONE);
         this.isRejoining = rejoinedFrom.isPresent() && isBlank(directories);
-        this.rejoinedMs = new RejoinMark(directories).timeMs();
+        this.rejoinedMs = mark.timeMs();
         this.nodeId = directories.metadata().identity().nodeId();
         this.files = RecoveryFiles.of(directories);
         this.own = own;
@@ -116,13 +124,27 @@ public final class NodeRecovery implements RecoveryGate {
             if (own.equals(RecoveryEpoch.BLANK) && !image.clusterId().isEmpty()) {
                 own = RecoveryEpoch.NONE;
             }
+            RecoveryState.of(image).givenUp().flatMap(RecoveryEpoch::parse).ifPresent(this::noteGivenUp);
         });
+    }
+
+    private void noteGivenUp(RecoveryEpoch history) {
+        if (history.equals(givenUp)) {
+            return;
+        }
+        givenUp = history;
+        try {
+            mark.setGivenUp(history);
+        } catch (IOException e) {
+            LOG.error("cannot store that {} was given up; the next start tries again", history, e);
+        }
     }
 
     @Override
     public void met(int node, RecoveryEpoch other) {
         RecoveryEpoch now = own;
-        if (other.claimOn(nodeId, now) != Claim.NONE && !RejoinMark.voidsClaim(nodeId, left, now, other)) {
+        if (other.claimOn(nodeId, now) != Claim.NONE
+                && Stream.of(left, givenUp).noneMatch(history -> RejoinMark.voidsClaim(nodeId, history, now, other))) {
             if (isSuperseded.compareAndSet(false, true)) {
                 Thread.ofPlatform().name("recovery-epoch").start(() -> giveWayTo(node, other));
             }
@@ -191,8 +213,13 @@ public final class NodeRecovery implements RecoveryGate {
         quorum.thenAccept(opened -> {
             RecoveryState state = RecoveryState.of(opened.image());
             List<String> reports = isRejoining ? state.keysOfReports(nodeId) : List.of();
-            Map<String, String> rejoin =
-                    opened.image().has(FeatureLevels.Feature.QUORUM_RECOVERY) ? state.ofRejoin(rejoinedMs) : Map.of();
+            Map<String, String> rejoin = new HashMap<>(
+                    opened.image().has(FeatureLevels.Feature.QUORUM_RECOVERY) ? state.ofRejoin(rejoinedMs) : Map.of());
+            if (!rejoin.isEmpty()
+                    && opened.image().has(FeatureLevels.Feature.HISTORIES)
+                    && left.number() > Math.max(own.number(), 0)) {
+                rejoin.putAll(RecoveryState.ofGivenUp(left.text()));
+            }
             if (!reports.isEmpty() || !rejoin.isEmpty()) {
                 // If this fails, the findings expire, and the next start reports the rejoin.
                 opened.propose(new MetadataCommand.AlterConfigs(RecoveryState.RESOURCE, rejoin, reports));

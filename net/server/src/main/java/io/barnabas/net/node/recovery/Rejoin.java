@@ -45,6 +45,7 @@ public final class Rejoin implements AutoCloseable {
             "metadata-membership",
             "metadata-duplicate",
             "first-users.properties",
+            "given-up-history",
             "recovery-pending",
             "recovery-epoch");
 

@@ -19,10 +19,12 @@ final class RejoinMark {
 
     private final Path unfinished;
     private final Path finished;
+    private final Path givenUp;
 
     RejoinMark(DataDirectories directories) {
         this.unfinished = directories.metadata().path().resolve("rejoin-unfinished");
         this.finished = unfinished.resolveSibling("rejoined-from");
+        this.givenUp = unfinished.resolveSibling("given-up-history");
     }
 
     void begin(RecoveryEpoch left) throws IOException {
@@ -51,7 +53,19 @@ final class RejoinMark {
 
     /** Returns the history that the node has left last; empty if there is none, or the file is damaged. */
     Optional<RecoveryEpoch> left() throws IOException {
-        Path file = isUnfinished() ? unfinished : finished;
+        return read(isUnfinished() ? unfinished : finished);
+    }
+
+    /** Returns the history that another node has left for this node's. It is needed before the metadata is open. */
+    Optional<RecoveryEpoch> givenUp() throws IOException {
+        return read(givenUp);
+    }
+
+    void setGivenUp(RecoveryEpoch history) throws IOException {
+        DurableFile.replace(givenUp, history.text() + "\n");
+    }
+
+    private static Optional<RecoveryEpoch> read(Path file) throws IOException {
         return Files.exists(file)
                 ? RecoveryEpoch.parse(
                         Files.readString(file, StandardCharsets.ISO_8859_1).strip())
@@ -59,7 +73,7 @@ final class RejoinMark {
     }
 
     /**
-     * Whether a node ignores the claim of another history, because it has left that history or its ancestor for an older one.
+     * Whether a node ignores the claim of another history, because it or a peer has left that history or its ancestor for an older one.
      * Their plans still name the node.
      */
     static boolean voidsClaim(int node, RecoveryEpoch left, RecoveryEpoch own, RecoveryEpoch other) {

@@ -87,6 +87,21 @@ class RejoinTest {
     }
 
     @Test
+    void aNodeDoesNotYieldToAHistoryThatAPeerHasGivenUp() throws Exception {
+        RecoveryEpoch givenUp = OWN.next(3_000, new Random(3), List.of(3), List.of(1));
+        RecoveryEpoch another = OWN.next(4_000, new Random(4), List.of(3), List.of(1));
+        try (DataDirectories directories = DataDirectories.open(config)) {
+            new RejoinMark(directories).setGivenUp(givenUp);
+            CountDownLatch restart = new CountDownLatch(1);
+            NodeRecovery node = NodeRecovery.open(directories, restart::countDown);
+            node.met(3, givenUp);
+            node.met(3, another);
+            assertThat(restart.await(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(RecoveryFiles.of(directories).pending()).contains(another);
+        }
+    }
+
+    @Test
     void aRefusalChangesNothing() throws Exception {
         assertThatThrownBy(() -> rejoin(side(OWN))).hasMessageContaining("already belongs");
         assertThatThrownBy(() -> rejoin(side(OWN.next(3_000, new Random(3), List.of(1, 3), List.of()))))
