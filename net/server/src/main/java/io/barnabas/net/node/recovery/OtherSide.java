@@ -1,6 +1,7 @@
 package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.NodePoll;
+import io.barnabas.metadata.rules.QuorumSurvey.Answer;
 import io.barnabas.net.config.Voter;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.RaftSettings;
@@ -8,6 +9,7 @@ import io.barnabas.net.raft.RecoveryEpoch;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.conf.RaftProperties;
@@ -16,8 +18,9 @@ import org.apache.ratis.conf.RaftProperties;
  * A working quorum that a node may {@link Rejoin}.
  *
  * @param members the Raft addresses of its nodes, by node id
+ * @param runsOwnId whether a node with the id of the stopped caller answers there
  */
-record OtherSide(RecoveryEpoch epoch, Map<Integer, String> members) {
+record OtherSide(RecoveryEpoch epoch, Map<Integer, String> members, boolean runsOwnId) {
 
     /** Asks one of its nodes. The caller's own epoch is never sent, since that could stop the node. */
     static OtherSide ask(NodeConfig config, String clusterId, Voter node) throws IOException {
@@ -36,7 +39,12 @@ record OtherSide(RecoveryEpoch epoch, Map<Integer, String> members) {
             Map<Integer, String> members = new TreeMap<>(
                     NodePoll.members(node.nodeId(), address, raft, SurvivorSearch.transport(config, clusterId, gate)));
             members.put(node.nodeId(), address);
-            return new OtherSide(epoch.isRecovered() ? epoch : RecoveryEpoch.NONE, members);
+            Map<Integer, String> namesake = new TreeMap<>(members);
+            namesake.keySet().retainAll(Set.of(config.nodeId()));
+            boolean runsOwnId =
+                    NodePoll.ask(namesake, raft, SurvivorSearch.transport(config, clusterId, gate)).values().stream()
+                            .anyMatch(answer -> !(answer instanceof Answer.Silent));
+            return new OtherSide(epoch.isRecovered() ? epoch : RecoveryEpoch.NONE, members, runsOwnId);
         } catch (IOException e) {
             throw new IOException(
                     e.getMessage() + ". Nothing was changed. The side that continues must be running, and --to must"

@@ -139,7 +139,9 @@ public final class Rejoin implements AutoCloseable {
                     + "). Nothing was changed; start the node, or name a node of the other side in --to");
         }
         String address = other.members().get(config.nodeId());
-        if (address != null && !address.equals(config.raft().metadataAddress().toString())) {
+        if (address != null
+                && (other.runsOwnId()
+                        || !address.equals(config.raft().metadataAddress().toString()))) {
             throw idInUse(config.nodeId(), address);
         }
         return new Plan(

@@ -106,7 +106,11 @@ class RejoinTest {
         assertThatThrownBy(() -> rejoin(side(OWN))).hasMessageContaining("already belongs");
         assertThatThrownBy(() -> rejoin(side(OWN.next(3_000, new Random(3), List.of(1, 3), List.of()))))
                 .hasMessageContaining("already belongs");
-        assertThatThrownBy(() -> rejoin(new OtherSide(RIVAL, Map.of(1, "127.0.0.1:4"))))
+        assertThatThrownBy(() -> rejoin(new OtherSide(RIVAL, Map.of(1, "127.0.0.1:4"), false)))
+                .hasMessageContaining("already has a node 1");
+        Map<Integer, String> sameAddress =
+                Map.of(1, config.raft().metadataAddress().toString());
+        assertThatThrownBy(() -> rejoin(new OtherSide(RIVAL, sameAddress, true)))
                 .hasMessageContaining("already has a node 1");
         try (Rejoin rejoin =
                 new Rejoin(config, List.of(OTHER, side(RecoveryEpoch.NONE)).iterator()::next)) {
@@ -123,7 +127,7 @@ class RejoinTest {
     }
 
     private static OtherSide side(RecoveryEpoch epoch) {
-        return new OtherSide(epoch, Map.of(2, "127.0.0.1:3"));
+        return new OtherSide(epoch, Map.of(2, "127.0.0.1:3"), false);
     }
 
     private NodeConfig config(int node) throws Exception {
