@@ -60,8 +60,8 @@ public final class RecoveryFindings {
                 "Node " + node + " started with data from before the recovery of the metadata quorum, and was"
                         + " rejected at " + time(refusedMs)
                         + ". Until then it may have served clients as a second cluster.",
-                "Make sure that the node has stopped, and check whether clients wrote to it."
-                        + " This finding is shown for one day",
+                "Make sure that the node has stopped. To get any records that clients wrote to it, see " + RIVALS_PAGE
+                        + ". This finding is shown for one day",
                 List.of(node),
                 List.of());
     }
