@@ -94,7 +94,9 @@ public final class MirrorTopicRules {
                 next = TruncationRules.seal(next, entry.getKey(), index);
             }
             grown = grown.withMirror(
-                    entry.getKey(), new MirrorTopic(mirror.sourceTopicId(), index, mirror.forkOffsets()));
+                    entry.getKey(),
+                    new MirrorTopic(mirror.sourceTopicId(), index, mirror.forkOffsets())
+                            .withDivergedAtFork(mirror.divergedAtFork()));
         }
         return done(next.withLink(grown));
     }

@@ -15,24 +15,28 @@ import java.util.function.Predicate;
  *     for a partition that did not report its end. Only links that are failed over or reversed have them.
  * @param gaps the offsets at which the topic is known to differ from its source
  * @param removed the records that a reversal has removed, and that are not known to be mirrored back
+ * @param divergedAtFork the partitions that had diverged before the failover, so that they differ below their fork offsets. Only
+ *     reversed links have them, from feature level 9.
  */
 public record MirrorTopic(
         @Tag(1) String sourceTopicId,
         @Tag(2) long index,
         @Tag(value = 3, form = Tag.Form.ZIGZAG) List<Long> forkOffsets,
         @Tag(4) List<MirrorGap> gaps,
-        @Tag(5) Optional<RemovedRecords> removed) {
+        @Tag(5) Optional<RemovedRecords> removed,
+        @Tag(110) List<Integer> divergedAtFork) {
 
     public static final long UNKNOWN_FORK = -1;
 
     public MirrorTopic {
         forkOffsets = List.copyOf(forkOffsets);
         gaps = List.copyOf(gaps);
+        divergedAtFork = List.copyOf(divergedAtFork);
     }
 
     /** Creates the state of a topic without gaps. */
     public MirrorTopic(String sourceTopicId, long index, List<Long> forkOffsets) {
-        this(sourceTopicId, index, forkOffsets, List.of(), Optional.empty());
+        this(sourceTopicId, index, forkOffsets, List.of(), Optional.empty(), List.of());
     }
 
     /** The fork offset of a partition; empty if it is unknown, or the partition was not mirrored. */
@@ -50,11 +54,11 @@ public record MirrorTopic(
     }
 
     public MirrorTopic withForkOffsets(List<Long> next) {
-        return new MirrorTopic(sourceTopicId, index, next, gaps, removed);
+        return new MirrorTopic(sourceTopicId, index, next, gaps, removed, divergedAtFork);
     }
 
     public MirrorTopic withGaps(List<MirrorGap> next) {
-        return new MirrorTopic(sourceTopicId, index, forkOffsets, next, removed);
+        return new MirrorTopic(sourceTopicId, index, forkOffsets, next, removed, divergedAtFork);
     }
 
     public MirrorTopic withoutGaps(Predicate<MirrorGap> isRemoved) {
@@ -62,10 +66,14 @@ public record MirrorTopic(
     }
 
     public MirrorTopic withIndex(long next) {
-        return new MirrorTopic(sourceTopicId, next, forkOffsets, gaps, removed);
+        return new MirrorTopic(sourceTopicId, next, forkOffsets, gaps, removed, divergedAtFork);
     }
 
     public MirrorTopic withRemoved(Optional<RemovedRecords> next) {
-        return new MirrorTopic(sourceTopicId, index, forkOffsets, gaps, next);
+        return new MirrorTopic(sourceTopicId, index, forkOffsets, gaps, next, divergedAtFork);
+    }
+
+    public MirrorTopic withDivergedAtFork(List<Integer> next) {
+        return new MirrorTopic(sourceTopicId, index, forkOffsets, gaps, removed, next);
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.net.link.control;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorGap;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.client.ReportJson;
 import io.barnabas.net.link.message.LinkView;
@@ -38,7 +39,12 @@ public final class LinkViews {
                             topic.id(),
                             mirror.getValue().sourceTopicId(),
                             topic.partitions().size(),
-                            mirror.getValue().forkOffsets());
+                            mirror.getValue().forkOffsets(),
+                            mirror.getValue().gaps().stream()
+                                    .filter(gap -> gap.cause() == MirrorGap.Cause.DIVERGED)
+                                    .map(MirrorGap::partition)
+                                    .distinct()
+                                    .toList());
                 })
                 .sorted(Comparator.comparing(LinkView.Topic::name))
                 .toList();

@@ -1,6 +1,7 @@
 package io.barnabas.net.link.message;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +36,21 @@ public record LinkView(
      * @param id in this cluster
      * @param sourceTopicId as Kafka prints it; empty if the source has no topic ids
      * @param forkOffsets by partition number, after a failover; -1 where it is unknown
+     * @param diverged the partitions that are stored as diverged
      */
-    public record Topic(String name, UUID id, String sourceTopicId, int partitions, List<Long> forkOffsets) {}
+    public record Topic(
+            String name,
+            UUID id,
+            String sourceTopicId,
+            int partitions,
+            List<Long> forkOffsets,
+            List<Integer> diverged) {
+
+        /** Earlier releases do not send all fields. */
+        public Topic {
+            diverged = Objects.requireNonNullElse(diverged, List.of());
+        }
+    }
 
     /** All links of a cluster, sorted by name. */
     public record All(String clusterId, List<LinkView> links) {}

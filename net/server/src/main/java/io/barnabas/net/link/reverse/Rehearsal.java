@@ -124,8 +124,8 @@ final class Rehearsal {
         note(
                 notes,
                 topic -> has(topic, tail -> tail.belowFork() == Tail.Agreement.DIFFERENT),
-                "The clusters also differ below the fork offset, so records are saved starting at the"
-                        + " first difference");
+                "The clusters may also differ below the fork offset, so records are saved starting after the"
+                        + " last one that both have");
         note(
                 notes,
                 topic -> has(topic, tail -> tail.belowFork() == Tail.Agreement.UNKNOWN),

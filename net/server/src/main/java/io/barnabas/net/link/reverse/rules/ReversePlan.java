@@ -1,6 +1,7 @@
 package io.barnabas.net.link.reverse.rules;
 
 import io.barnabas.metadata.rules.LinkRules;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -166,7 +167,11 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
                     + " on the new primary; add the missing partitions there with 'barnabas topic add-partitions'");
         } else {
             List<Long> offsets = fork.map(LinkView.Topic::forkOffsets).orElse(List.of());
-            topics.put(here.id(), new MirrorTopic(primaryId, 0, offsets));
+            MirrorTopic mirror = new MirrorTopic(primaryId, 0, offsets);
+            if (fork.isPresent() && image.has(FeatureLevels.Feature.HISTORIES)) {
+                mirror = mirror.withDivergedAtFork(fork.get().diverged());
+            }
+            topics.put(here.id(), mirror);
         }
     }
 
@@ -203,9 +208,14 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
             for (PartitionInfo partition : here.partitions()) {
                 long offset =
                         mirror.getValue().forkOffset(partition.partition()).orElse(0);
+                boolean hasDiverged = mirror.getValue().divergedAtFork().contains(partition.partition());
                 forks.put(
                         new TopicPartition(here.name(), partition.partition()),
-                        new Fork(offset, isCompacted, partition.members().generation()));
+                        new Fork(
+                                offset,
+                                isCompacted,
+                                hasDiverged,
+                                partition.members().generation()));
             }
         }
         return forks;

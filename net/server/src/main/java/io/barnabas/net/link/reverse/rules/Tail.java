@@ -13,7 +13,7 @@ public record Tail(long from, long to, long records, long lost, Agreement belowF
     /** The result of comparing the two logs below the fork offset. */
     public enum Agreement {
         EQUAL,
-        /** They differ, so the tail begins below the fork offset. */
+        /** They differ or may differ, so the tail begins below the fork offset. */
         DIFFERENT,
         /** Retention has deleted those records on the new primary. */
         UNKNOWN

@@ -76,18 +76,22 @@ final class TailSaver {
         long oldStart = old.chunkAt(lowest).start();
         long start = Math.max(oldStart, there.start());
         long from = Math.min(expected, there.end());
+        // The logs agree below this offset. Without an equal record, none of the old log is known to agree.
+        long proven = oldStart;
         // The window grows so that a long difference needs few reads.
         for (long window = Overlap.OFFSETS; from > start; window *= 2) {
             long mismatch = firstMismatch(Math.max(start, from - window), from, fork.isCompacted());
-            // A range from which compaction has left no record on both sides proves nothing.
-            if (mismatch == from && (!fork.isCompacted() || lastEqual >= 0 || from - window <= start)) {
-                from = fork.isCompacted() && from < expected ? Math.max(start, lastEqual + 1) : from;
+            if (mismatch == from && lastEqual >= 0) {
+                proven = fork.isCompacted() ? lastEqual + 1 : from;
+                break;
+            }
+            if (mismatch == from && from - window <= start) {
                 break;
             }
             from = mismatch;
         }
-        if (from < expected) {
-            return new Tail(from, end, 0, 0, Agreement.DIFFERENT);
+        if (from < expected || mayHideDifference(proven, start, expected)) {
+            return new Tail(Math.min(from, proven), end, 0, 0, Agreement.DIFFERENT);
         }
         // A fork offset may be too low. Records that are the same above it need not be copied again.
         from = firstMismatch(from, Math.min(end, there.end()), false);
@@ -98,6 +102,21 @@ final class TailSaver {
         }
         boolean isUnknown = oldStart < expected && there.start() >= expected;
         return new Tail(from, end, 0, 0, isUnknown ? Agreement.UNKNOWN : Agreement.EQUAL);
+    }
+
+    /**
+     * Whether the logs may differ in a range in which no offset has a record in both.
+     *
+     * @param start the offset below which one log has deleted all records
+     */
+    private boolean mayHideDifference(long from, long start, long to) throws IOException {
+        if (fork.hasDiverged()) {
+            return old.first(from, to).isPresent() || primary.first(from, to).isPresent();
+        }
+        // The old cluster may have diverged after the link's last fetch.
+        long first = Math.max(from, start);
+        return fork.isCompacted()
+                && !(SupersededKeys.all(old, first, to, primary) && SupersededKeys.all(primary, first, to, old));
     }
 
     /**

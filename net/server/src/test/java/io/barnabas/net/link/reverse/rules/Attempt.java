@@ -56,7 +56,7 @@ final class Attempt {
         this.setup = setup;
         this.generation = generation;
         this.results = results;
-        Fork fork = new Fork(setup.fork(), setup.beginsAnew(), generation);
+        Fork fork = new Fork(setup.fork(), setup.beginsAnew(), false, generation);
         try {
             new ReverseMachine(new Replay(), Map.of(PARTITION, fork), 1).attempt();
         } catch (IOException | Stop e) {

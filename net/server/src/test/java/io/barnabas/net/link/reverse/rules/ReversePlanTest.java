@@ -55,7 +55,12 @@ class ReversePlanTest {
     private UUID mirrored(String name, int oldPartitions, String follows) {
         UUID id = createOnOld(name, oldPartitions, follows);
         forked.add(new LinkView.Topic(
-                name, createOnPrimary(name, 2, ""), ReversePlan.kafkaId(id).toString(), 2, List.of(7L, -1L)));
+                name,
+                createOnPrimary(name, 2, ""),
+                ReversePlan.kafkaId(id).toString(),
+                2,
+                List.of(7L, -1L),
+                List.of(0)));
         return id;
     }
 
@@ -189,14 +194,25 @@ class ReversePlanTest {
     }
 
     @Test
+    void aDivergenceIsStoredWithTheForkOffsetFromLevel9() throws Exception {
+        old = old.withFeatureLevel(9);
+        mirrored("orders", 2, "");
+        Link link = begin();
+
+        assertThat(ReversePlan.forks(old, link, primary, Map.of()))
+                .containsEntry(new TopicPartition("orders", 0), new Fork(7, false, true, 10))
+                .containsEntry(new TopicPartition("orders", 1), new Fork(0, false, false, 10));
+    }
+
+    @Test
     void anUnknownForkOffsetIsZeroAndATopicThatThePrimaryReplacesStopsTheReverse() throws Exception {
         mirrored("orders", 2, "");
         Link link = begin();
 
         assertThat(ReversePlan.forks(old, link, primary, Map.of()))
                 .isEqualTo(Map.of(
-                        new TopicPartition("orders", 0), new Fork(7, false, 10),
-                        new TopicPartition("orders", 1), new Fork(0, false, 10)));
+                        new TopicPartition("orders", 0), new Fork(7, false, false, 10),
+                        new TopicPartition("orders", 1), new Fork(0, false, false, 10)));
         primary.put("orders", new PrimaryTopic(Uuid.randomUuid(), 2, false, ""));
         assertThatThrownBy(() -> ReversePlan.forks(old, link, primary, Map.of()))
                 .hasMessageContaining("has deleted topic 'orders'");

@@ -19,12 +19,13 @@ class TailSaverTest {
     private static final int CHUNK = 7;
 
     private final Logs logs = new Logs();
+    private boolean hasDiverged;
 
     private Tail save(String old, String primary, long fork, boolean isCompacted) throws IOException {
         logs.old = old;
         logs.primary = primary;
-        TailSaver saver =
-                new TailSaver(logs, new TopicPartition("orders", 0), new Fork(fork, isCompacted, 1), old.length());
+        TailSaver saver = new TailSaver(
+                logs, new TopicPartition("orders", 0), new Fork(fork, isCompacted, hasDiverged, 1), old.length());
         int before = logs.lost.size();
         Tail preview = saver.preview();
         assertThat(logs.lost).hasSize(before);
@@ -68,6 +69,42 @@ class TailSaverTest {
     }
 
     @Test
+    void recordsThatCompactionCannotHaveRemovedFromTheNewPrimaryAreSaved() throws IOException {
+        logs.hasKeys = true;
+
+        assertThat(save("abpq", "ab..hh", 4, true)).isEqualTo(new Tail(2, 4, 2, 2, Agreement.DIFFERENT));
+        assertThat(savedOffsets()).containsExactly(2L, 3L);
+        assertThat(save("abpqr", "ab..qh", 4, true)).isEqualTo(new Tail(2, 5, 3, 3, Agreement.DIFFERENT));
+        assertThat(save("ab.h", "abu.h", 4, true)).isEqualTo(new Tail(2, 4, 1, 1, Agreement.DIFFERENT));
+    }
+
+    @Test
+    void recordsThatLaterOnesHaveSupersededAreNotSaved() throws IOException {
+        logs.hasKeys = true;
+
+        assertThat(save("abhih", "ab...xih", 5, true).isEmpty()).isTrue();
+        assertThat(save("ab.hi", "abi.h", 4, true)).isEqualTo(new Tail(4, 5, 1, 1, Agreement.EQUAL));
+    }
+
+    @Test
+    void afterADivergenceEveryRecordBeyondTheLastEqualOneIsSaved() throws IOException {
+        logs.hasKeys = true;
+        hasDiverged = true;
+
+        assertThat(save("abhi", "ab..hi", 4, true)).isEqualTo(new Tail(2, 4, 2, 2, Agreement.DIFFERENT));
+        assertThat(save("ab", "ab..hi", 4, true).isEmpty()).isTrue();
+        logs.primaryStart = 4;
+        assertThat(save("abpq", "....hi", 4, false)).isEqualTo(new Tail(0, 4, 4, 4, Agreement.DIFFERENT));
+    }
+
+    @Test
+    void aDifferenceAtTheStartOfTheNewPrimaryMayBeginEarlier() throws IOException {
+        logs.primaryStart = 3;
+
+        assertThat(save("abpq", "...xy", 4, false)).isEqualTo(new Tail(0, 4, 4, 4, Agreement.DIFFERENT));
+    }
+
+    @Test
     void aTailThatCompactionHasEmptiedOnBothClustersIsStillTruncated() throws IOException {
         assertThat(save(".b.", "ab.x", 2, true)).isEqualTo(new Tail(2, 3, 0, 0, Agreement.EQUAL));
         assertThat(save("a.c", "a.cx", 1, true).isEmpty()).isTrue();
@@ -96,6 +133,15 @@ class TailSaverTest {
         private String primary = "";
         private long primaryStart;
 
+        /** Whether each letter is also the key of its record. */
+        private boolean hasKeys;
+
+        private List<LogRecord> records(String log) {
+            return World.read(log, 0).records().stream()
+                    .map(one -> hasKeys ? new LogRecord(one.offset(), 0, one.value(), one.value(), List.of()) : one)
+                    .toList();
+        }
+
         private static Log chunked(List<LogRecord> records, long start, long end) {
             return from -> {
                 long next = Math.max(from, Math.min(end, Math.max(from, start) + CHUNK));
@@ -108,12 +154,12 @@ class TailSaverTest {
 
         @Override
         public Log old(TopicPartition partition) {
-            return chunked(World.read(old, 0).records(), 0, old.length());
+            return chunked(records(old), 0, old.length());
         }
 
         @Override
         public Log primary(TopicPartition partition) {
-            return chunked(World.read(primary, 0).records(), primaryStart, primary.length());
+            return chunked(records(primary), primaryStart, primary.length());
         }
 
         @Override
