@@ -100,14 +100,14 @@ class ReverseTest {
                 LYON);
         assertThat(LYON.succeed("link reverse dr")).contains("lost.orders on the old cluster has 6 records");
         assertThat(LYON.run("link reverse dr").err()).contains("could save them: offsets 1 to 2 of both:0");
-        recordsThatOnlyTheOldClusterHasAreKept();
-        awaitEqual(ORDERS, PRICES, BOTH);
         assertThat(PARIS.read(LOST_ORDERS)).hasSize(6).endsWith("5=400");
         await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
             for (TestCluster cluster : List.of(PARIS, LYON)) {
                 assertThat(cluster.setAside()).isEmpty();
             }
         });
+        recordsThatOnlyTheOldClusterHasAreKept();
+        awaitEqual(ORDERS, PRICES, BOTH);
     }
 
     private static void deletedRecordsAreNamedInThePlan() throws Exception {
@@ -127,10 +127,17 @@ class ReverseTest {
         assertThat(LYON.succeed("link reverse dr --dry-run")).contains("if their partition is emptied: orders.");
     }
 
-    private static void recordsThatOnlyTheOldClusterHasAreKept() {
+    private static void awaitReportOfKeptRecords() {
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() ->
                         assertThat(PARIS.run("link status dr").out()).contains("partition trim orders:1 --before 1"));
+    }
+
+    private static void recordsThatOnlyTheOldClusterHasAreKept() {
+        awaitReportOfKeptRecords();
+        PARIS.succeed("link delete dr --yes");
+        PARIS.succeed("link create dr --topic orders --from " + LYON.bootstrap());
+        awaitReportOfKeptRecords();
         assertThat(PARIS.read(ORDERS).getFirst()).isEqualTo("0=0");
         PARIS.succeed("partition trim orders:1 --before 1 --yes");
     }

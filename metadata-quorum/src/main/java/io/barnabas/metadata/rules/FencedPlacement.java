@@ -43,7 +43,10 @@ public final class FencedPlacement {
                         .orElse(create);
             case LinkCommand.AddMirrorTopic add ->
                 new LinkCommand.AddMirrorTopic(
-                        add.link(), (MetadataCommand.CreateTopic) complete(image, add.topic()), add.sourceTopicId());
+                        add.link(),
+                        (MetadataCommand.CreateTopic) complete(image, add.topic()),
+                        add.sourceTopicId(),
+                        add.sharedStarts());
             case LinkCommand.UpdateMirrorTopic update
             when update.assignments().isEmpty() ->
                 new LinkCommand.UpdateMirrorTopic(

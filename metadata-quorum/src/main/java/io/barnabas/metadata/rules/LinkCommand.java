@@ -65,12 +65,20 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
      * leave it; the partitions and settings of {@code topic} are ignored then.
      *
      * @param sourceTopicId as {@link MirrorTopic#sourceTopicId}
+     * @param sharedStarts as {@link MirrorTopic#sharedStarts}; empty for a new topic
      */
     @Tag(85)
     record AddMirrorTopic(
             @Tag(1) Link.Ref link,
             @Tag(2) MetadataCommand.CreateTopic topic,
-            @Tag(3) String sourceTopicId) implements OfLink {}
+            @Tag(3) String sourceTopicId,
+            @Tag(value = 110, form = Tag.Form.ZIGZAG) List<Long> sharedStarts)
+            implements OfLink {
+
+        public AddMirrorTopic(Link.Ref link, MetadataCommand.CreateTopic topic, String sourceTopicId) {
+            this(link, topic, sourceTopicId, List.of());
+        }
+    }
 
     /**
      * Changes the settings of a mirror topic of an active link, except {@link Link#FOLLOWS}, and adds partitions.

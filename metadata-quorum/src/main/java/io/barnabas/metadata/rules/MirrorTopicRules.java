@@ -48,7 +48,8 @@ public final class MirrorTopicRules {
         UUID id = add.topic().topicId();
         Optional<TopicInfo> present =
                 image.topic(id).or(() -> image.topic(add.topic().name()));
-        Map<UUID, MirrorTopic> mirror = Map.of(id, new MirrorTopic(add.sourceTopicId(), index, List.of()));
+        Map<UUID, MirrorTopic> mirror =
+                Map.of(id, new MirrorTopic(add.sourceTopicId(), index, List.of()).withSharedStarts(add.sharedStarts()));
         if (present.isEmpty()) {
             Outcome created = MetadataRules.createTopic(image, add.topic(), index);
             return created instanceof Outcome.Changed changed ? close(changed.image(), link, mirror, index) : created;
@@ -96,7 +97,8 @@ public final class MirrorTopicRules {
             grown = grown.withMirror(
                     entry.getKey(),
                     new MirrorTopic(mirror.sourceTopicId(), index, mirror.forkOffsets())
-                            .withDivergedAtFork(mirror.divergedAtFork()));
+                            .withDivergedAtFork(mirror.divergedAtFork())
+                            .withSharedStarts(mirror.sharedStarts()));
         }
         return done(next.withLink(grown));
     }

@@ -381,6 +381,23 @@ class LinkRulesTest {
     }
 
     @Test
+    void anAdoptedTopicMayHaveOriginalsBelowTheStartOfItsSource() {
+        UUID id = orders().id();
+        assertThat(link("paris").mirror(id).orElseThrow().mayHaveOriginals(0, 0))
+                .isFalse();
+        accept(new LinkCommand.DeleteLink(ref("paris")));
+        accept(create("paris", "there"));
+
+        accept(FencedPlacement.complete(
+                image, new LinkCommand.AddMirrorTopic(ref("paris"), topic(id, "orders"), "t1", List.of(40L, 0L))));
+
+        MirrorTopic adopted = link("paris").mirror(id).orElseThrow();
+        assertThat(adopted.mayHaveOriginals(0, 39)).isTrue();
+        assertThat(adopted.mayHaveOriginals(0, 40)).isFalse();
+        assertThat(adopted.mayHaveOriginals(1, 0)).isFalse();
+    }
+
+    @Test
     void aCheckpointStaysSmallAndSaysNothingOfLaterPartitions() {
         Map<UUID, Long> times = new HashMap<>(Map.of(orders().id(), 5L));
         for (long i = 0; i < 10_000; i++) {

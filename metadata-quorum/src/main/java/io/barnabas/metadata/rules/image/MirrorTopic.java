@@ -17,6 +17,8 @@ import java.util.function.Predicate;
  * @param removed the records that a reversal has removed, and that are not known to be mirrored back
  * @param divergedAtFork the partitions that had diverged before the failover, so that they differ below their fork offsets. Only
  *     reversed links have them, from feature level 9.
+ * @param sharedStarts by partition number, the offsets from which the link's source is known to have had the records of this cluster:
+ *     its log start offsets when the link adopted the topic. Empty below feature level 9.
  */
 public record MirrorTopic(
         @Tag(1) String sourceTopicId,
@@ -24,7 +26,8 @@ public record MirrorTopic(
         @Tag(value = 3, form = Tag.Form.ZIGZAG) List<Long> forkOffsets,
         @Tag(4) List<MirrorGap> gaps,
         @Tag(5) Optional<RemovedRecords> removed,
-        @Tag(110) List<Integer> divergedAtFork) {
+        @Tag(110) List<Integer> divergedAtFork,
+        @Tag(value = 111, form = Tag.Form.ZIGZAG) List<Long> sharedStarts) {
 
     public static final long UNKNOWN_FORK = -1;
 
@@ -32,11 +35,12 @@ public record MirrorTopic(
         forkOffsets = List.copyOf(forkOffsets);
         gaps = List.copyOf(gaps);
         divergedAtFork = List.copyOf(divergedAtFork);
+        sharedStarts = List.copyOf(sharedStarts);
     }
 
     /** Creates the state of a topic without gaps. */
     public MirrorTopic(String sourceTopicId, long index, List<Long> forkOffsets) {
-        this(sourceTopicId, index, forkOffsets, List.of(), Optional.empty(), List.of());
+        this(sourceTopicId, index, forkOffsets, List.of(), Optional.empty(), List.of(), List.of());
     }
 
     /** The fork offset of a partition; empty if it is unknown, or the partition was not mirrored. */
@@ -44,6 +48,15 @@ public record MirrorTopic(
         return partition < forkOffsets.size() && forkOffsets.get(partition) >= 0
                 ? OptionalLong.of(forkOffsets.get(partition))
                 : OptionalLong.empty();
+    }
+
+    /**
+     * Whether a partition that begins at {@code start} may have originals: records that the source never had, so that its start offset
+     * is no reason to delete them.
+     */
+    public boolean mayHaveOriginals(int partition, long start) {
+        long shared = partition < sharedStarts.size() ? sharedStarts.get(partition) : -1;
+        return start < (shared >= 0 ? shared : forkOffset(partition).orElse(0));
     }
 
     /** The last gap of a partition with this cause. */
@@ -54,11 +67,11 @@ public record MirrorTopic(
     }
 
     public MirrorTopic withForkOffsets(List<Long> next) {
-        return new MirrorTopic(sourceTopicId, index, next, gaps, removed, divergedAtFork);
+        return new MirrorTopic(sourceTopicId, index, next, gaps, removed, divergedAtFork, sharedStarts);
     }
 
     public MirrorTopic withGaps(List<MirrorGap> next) {
-        return new MirrorTopic(sourceTopicId, index, forkOffsets, next, removed, divergedAtFork);
+        return new MirrorTopic(sourceTopicId, index, forkOffsets, next, removed, divergedAtFork, sharedStarts);
     }
 
     public MirrorTopic withoutGaps(Predicate<MirrorGap> isRemoved) {
@@ -66,14 +79,18 @@ public record MirrorTopic(
     }
 
     public MirrorTopic withIndex(long next) {
-        return new MirrorTopic(sourceTopicId, next, forkOffsets, gaps, removed, divergedAtFork);
+        return new MirrorTopic(sourceTopicId, next, forkOffsets, gaps, removed, divergedAtFork, sharedStarts);
     }
 
     public MirrorTopic withRemoved(Optional<RemovedRecords> next) {
-        return new MirrorTopic(sourceTopicId, index, forkOffsets, gaps, next, divergedAtFork);
+        return new MirrorTopic(sourceTopicId, index, forkOffsets, gaps, next, divergedAtFork, sharedStarts);
+    }
+
+    public MirrorTopic withSharedStarts(List<Long> next) {
+        return new MirrorTopic(sourceTopicId, index, forkOffsets, gaps, removed, divergedAtFork, next);
     }
 
     public MirrorTopic withDivergedAtFork(List<Integer> next) {
-        return new MirrorTopic(sourceTopicId, index, forkOffsets, gaps, removed, next);
+        return new MirrorTopic(sourceTopicId, index, forkOffsets, gaps, removed, next, sharedStarts);
     }
 }

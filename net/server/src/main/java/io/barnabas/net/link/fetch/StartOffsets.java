@@ -67,12 +67,11 @@ final class StartOffsets {
             return copy.partition().id();
         }
 
-        /** Whether the copy begins with records from before a reverse. Its source may never have had them. */
+        /** Whether the copy begins with records that its source may never have had. */
         boolean hasOriginals() {
             return !copy.isSchedule()
                     && copy.stored()
-                            .filter(mirror ->
-                                    start < mirror.forkOffset(id().partition()).orElse(0))
+                            .filter(mirror -> mirror.mayHaveOriginals(id().partition(), start))
                             .isPresent();
         }
     }

@@ -3,6 +3,7 @@ package io.barnabas.net.link.sync;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
@@ -30,9 +31,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.TopicConfig;
@@ -40,12 +45,16 @@ import org.apache.kafka.common.config.TopicConfig;
 /** The mirror topics of a link, changed by metadata commands. A topic that cannot be mirrored does not stop the others. */
 final class MirrorTopics implements TopicDestination {
 
+    /** The shared start of a partition whose leader at the source does not answer. */
+    private static final long ALL_ORIGINALS = Long.MAX_VALUE;
+
     private final Standby standby;
     private final LinkSelection selection;
 
     private final Map<String, CommandResult.Refused> refusals = new HashMap<>();
     private List<TopicFinding> findings = List.of();
     private UnaryOperator<Set<String>> guard = UnaryOperator.identity();
+    private Function<List<TopicPartition>, Map<TopicPartition, Long>> sourceStarts = _ -> Map.of();
 
     MirrorTopics(Standby standby, LinkSelection selection) {
         this.standby = standby;
@@ -55,6 +64,7 @@ final class MirrorTopics implements TopicDestination {
     /** Begins a round, whose guard decides on settings that keep fewer records. */
     void begin(Round round) {
         guard = round::held;
+        sourceStarts = partitions -> round.offsets(partitions, OffsetSpec.earliest(), ALL_ORIGINALS);
     }
 
     /** Returns the topics that could not be created or grown in the last round. */
@@ -131,9 +141,27 @@ final class MirrorTopics implements TopicDestination {
         for (List<Original> batch : Standby.batches(
                 missing.stream().filter(original -> !isLeftOut(original)).toList())) {
             Map<String, CompletableFuture<CommandResult>> proposals = new HashMap<>();
-            batch.forEach(original -> proposals.put(original.topic().name(), standby.propose(creation(original))));
+            Map<TopicPartition, Long> starts =
+                    sourceStarts.apply(batch.stream().flatMap(this::adopted).toList());
+            for (Original original : batch) {
+                List<Long> sharedStarts = adopted(original)
+                        .map(id -> starts.getOrDefault(id, ALL_ORIGINALS))
+                        .toList();
+                proposals.put(original.topic().name(), standby.propose(creation(original, sharedStarts)));
+            }
             await(proposals);
         }
+    }
+
+    /** Returns the partitions of a topic of which this cluster already has a copy, if their shared starts can be stored. */
+    private Stream<TopicPartition> adopted(Original original) {
+        MetadataImage image = standby.image();
+        return image.topic(original.topic().name()).stream()
+                .filter(here -> image.has(FeatureLevels.Feature.HISTORIES)
+                        && here.configs().containsKey(Link.FOLLOWS))
+                .flatMap(
+                        here -> IntStream.range(0, original.topic().partitions().size())
+                                .mapToObj(number -> new TopicPartition(here.name(), number)));
     }
 
     private void await(Map<String, CompletableFuture<CommandResult>> proposals) {
@@ -165,7 +193,7 @@ final class MirrorTopics implements TopicDestination {
     }
 
     /** A topic gets its settings as it is created: the default retention could delete old records as soon as they arrive. */
-    private LinkCommand creation(Original original) {
+    private LinkCommand creation(Original original, List<Long> sharedStarts) {
         MetadataImage image = standby.image();
         String name = original.topic().name();
         int replicas = standby.link()
@@ -187,7 +215,7 @@ final class MirrorTopics implements TopicDestination {
                 List.of(),
                 overrides);
         return new LinkCommand.AddMirrorTopic(
-                standby.ref(), create, original.origin().topicId().orElse(""));
+                standby.ref(), create, original.origin().topicId().orElse(""), sharedStarts);
     }
 
     /** Returns the settings for a topic whose own are unknown. */

@@ -1,6 +1,5 @@
 package io.barnabas.net.link.sync;
 
-import io.barnabas.net.compare.ClusterException;
 import io.barnabas.net.compare.rules.Item;
 import io.barnabas.net.kafka.PartitionEnds;
 import io.barnabas.net.link.report.LinkProblem;
@@ -14,18 +13,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListOffsetsOptions;
-import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
 /** Holds group offsets back until the records that were written before them are mirrored. For the thread of the offsets. */
 final class OffsetGate {
-    /** A partition without a leader at the source must not stop the round. */
-    private static final int TIMEOUT_MS = 5_000;
 
     private final OffsetSnapshots snapshots = new OffsetSnapshots();
     private final Standby standby;
@@ -91,27 +85,6 @@ final class OffsetGate {
                         topic.partitions().forEach(one -> partitions.add(new TopicPartition(name, one.partition()))));
         partitions.removeAll(here.diverged());
         partitions.removeAll(here.forbidden());
-        return endsOf(round, partitions);
-    }
-
-    private static Map<TopicPartition, Long> endsOf(Round round, Set<TopicPartition> partitions) {
-        ListOffsetsResult answers = round.source()
-                .admin()
-                .listOffsets(
-                        partitions.stream().collect(Collectors.toMap(id -> id, _ -> OffsetSpec.latest())),
-                        new ListOffsetsOptions().timeoutMs(TIMEOUT_MS));
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (TopicPartition id : partitions) {
-            try {
-                long offset = round.get(answers.partitionResult(id)).offset();
-                offsets.put(id, offset < 0 ? OffsetSnapshots.UNKNOWN_END : offset);
-            } catch (ClusterException e) {
-                if (Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
-                offsets.put(id, OffsetSnapshots.UNKNOWN_END);
-            }
-        }
-        return offsets;
+        return round.offsets(partitions, OffsetSpec.latest(), OffsetSnapshots.UNKNOWN_END);
     }
 }

@@ -1,13 +1,21 @@
 package io.barnabas.net.link.sync;
 
+import io.barnabas.net.compare.ClusterException;
 import io.barnabas.net.compare.ClusterReader;
 import io.barnabas.net.link.report.LinkProblem.Kind;
 import io.barnabas.net.link.sync.rules.ItemPlan;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * One run of a task.
@@ -25,9 +33,33 @@ record Round(
         Problems delays,
         DeletionGuard guard) {
 
+    /** A partition without a leader at the source must not stop the round. */
+    private static final int OFFSETS_TIMEOUT_MS = 5_000;
+
     /** Waits for an answer of the source. */
     <T> T get(KafkaFuture<T> answer) {
         return source.cluster().get(answer);
+    }
+
+    /** Looks up an offset of each partition at the source; {@code unknown} where it does not answer. */
+    Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec spec, long unknown) {
+        ListOffsetsResult answers = source.admin()
+                .listOffsets(
+                        partitions.stream().collect(Collectors.toMap(id -> id, _ -> spec)),
+                        new ListOffsetsOptions().timeoutMs(OFFSETS_TIMEOUT_MS));
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (TopicPartition id : partitions) {
+            try {
+                long offset = get(answers.partitionResult(id)).offset();
+                offsets.put(id, offset < 0 ? unknown : offset);
+            } catch (ClusterException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                offsets.put(id, unknown);
+            }
+        }
+        return offsets;
     }
 
     /** Returns a round for the next task. */
