@@ -106,8 +106,8 @@ class ReverseTest {
                 assertThat(cluster.setAside()).isEmpty();
             }
         });
-        recordsThatOnlyTheOldClusterHasAreKept();
         awaitEqual(ORDERS, PRICES, BOTH);
+        aNewLinkKeepsRecordsThatItsSourceLacks();
     }
 
     private static void deletedRecordsAreNamedInThePlan() throws Exception {
@@ -120,26 +120,19 @@ class ReverseTest {
                 .contains("so they cannot be saved: both.")
                 .doesNotContain("These records are not saved");
 
-        LYON.admin()
-                .deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(1)))
-                .all()
-                .get();
+        LYON.succeed("partition trim orders:1 --before 1 --yes");
         assertThat(LYON.succeed("link reverse dr --dry-run")).contains("if their partition is emptied: orders.");
     }
 
-    private static void awaitReportOfKeptRecords() {
+    private static void aNewLinkKeepsRecordsThatItsSourceLacks() {
+        PARIS.succeed("link delete dr --yes");
+        LYON.succeed("partition trim orders:1 --before 2 --yes");
+        PARIS.succeed("link create dr --topic orders --from " + LYON.bootstrap());
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() ->
-                        assertThat(PARIS.run("link status dr").out()).contains("partition trim orders:1 --before 1"));
-    }
-
-    private static void recordsThatOnlyTheOldClusterHasAreKept() {
-        awaitReportOfKeptRecords();
-        PARIS.succeed("link delete dr --yes");
-        PARIS.succeed("link create dr --topic orders --from " + LYON.bootstrap());
-        awaitReportOfKeptRecords();
-        assertThat(PARIS.read(ORDERS).getFirst()).isEqualTo("0=0");
-        PARIS.succeed("partition trim orders:1 --before 1 --yes");
+                        assertThat(PARIS.run("link status dr").out()).contains("partition trim orders:1 --before 2"));
+        assertThat(PARIS.read(ORDERS).getFirst()).isEqualTo("1=1");
+        PARIS.succeed("partition trim orders:1 --before 2 --yes");
     }
 
     /** Begins a reverse without waiting for its end, and restarts a cluster at whatever step it has reached. */

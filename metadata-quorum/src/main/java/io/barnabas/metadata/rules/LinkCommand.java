@@ -185,12 +185,20 @@ public sealed interface LinkCommand extends MetadataCommand.Linking {
      * Opens all mirror topics of an active or paused link to clients, and records their fork offsets.
      *
      * @param forkOffsets by topic id and partition number; those that are missing are {@link MirrorTopic#UNKNOWN_FORK}
+     * @param startOffsets by topic id, the {@link MirrorTopic#sharedStarts}
      */
     @Tag(89)
     record FailOverLink(
             @Tag(1) Link.Ref link,
             @Tag(2) Map<UUID, List<Long>> forkOffsets,
-            @Tag(3) long nowMs) implements OfLink {}
+            @Tag(3) long nowMs,
+            @Tag(110) Map<UUID, List<Long>> startOffsets)
+            implements OfLink {
+
+        public FailOverLink(Link.Ref link, Map<UUID, List<Long>> forkOffsets, long nowMs) {
+            this(link, forkOffsets, nowMs, Map.of());
+        }
+    }
 
     /**
      * Removes committed records from the end of partitions of a reversing link; see {@link TruncationRules}. A partition whose

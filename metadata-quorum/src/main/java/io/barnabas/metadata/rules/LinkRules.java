@@ -186,7 +186,8 @@ public final class LinkRules {
                     .mapToObj(number -> number < reported.size() ? reported.get(number) : -1L)
                     .map(offset -> Math.max(offset, MirrorTopic.UNKNOWN_FORK))
                     .toList();
-            failedOver = failedOver.withMirror(topic.id(), mirror.getValue().withForkOffsets(forkOffsets));
+            List<Long> starts = failOver.startOffsets().getOrDefault(topic.id(), List.of());
+            failedOver = failedOver.withMirror(topic.id(), mirror.getValue().withFork(starts, forkOffsets));
             next = next.withTopic(topic.withConfigs(Map.of(), List.of(Link.FOLLOWS)));
         }
         for (UUID id : link.mirrors().keySet()) {

@@ -398,6 +398,14 @@ class LinkRulesTest {
     }
 
     @Test
+    void aFailoverStoresTheStartOffsets() {
+        UUID id = orders().id();
+        accept(new LinkCommand.FailOverLink(ref("paris"), Map.of(), 9, Map.of(id, List.of(5L, -1L))));
+
+        assertThat(link("paris").mirror(id).orElseThrow().sharedStarts()).containsExactly(5L, -1L);
+    }
+
+    @Test
     void aCheckpointStaysSmallAndSaysNothingOfLaterPartitions() {
         Map<UUID, Long> times = new HashMap<>(Map.of(orders().id(), 5L));
         for (long i = 0; i < 10_000; i++) {

@@ -18,7 +18,8 @@ import java.util.function.Predicate;
  * @param divergedAtFork the partitions that had diverged before the failover, so that they differ below their fork offsets. Only
  *     reversed links have them, from feature level 9.
  * @param sharedStarts by partition number, the offsets from which the link's source is known to have had the records of this cluster:
- *     its log start offsets when the link adopted the topic. Empty below feature level 9.
+ *     its log start offsets when the link adopted the topic, or at the failover that the link reverses. A link that has failed over
+ *     has those of this cluster. Negative where unknown, and empty below feature level 9.
  */
 public record MirrorTopic(
         @Tag(1) String sourceTopicId,
@@ -66,8 +67,9 @@ public record MirrorTopic(
                 .reduce((_, later) -> later);
     }
 
-    public MirrorTopic withForkOffsets(List<Long> next) {
-        return new MirrorTopic(sourceTopicId, index, next, gaps, removed, divergedAtFork, sharedStarts);
+    /** Returns the state after a failover, which replaces what is known of an earlier one. */
+    public MirrorTopic withFork(List<Long> starts, List<Long> ends) {
+        return new MirrorTopic(sourceTopicId, index, ends, gaps, removed, List.of(), starts);
     }
 
     public MirrorTopic withGaps(List<MirrorGap> next) {

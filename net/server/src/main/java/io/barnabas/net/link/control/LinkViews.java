@@ -44,7 +44,8 @@ public final class LinkViews {
                                     .filter(gap -> gap.cause() == MirrorGap.Cause.DIVERGED)
                                     .map(MirrorGap::partition)
                                     .distinct()
-                                    .toList());
+                                    .toList(),
+                            mirror.getValue().sharedStarts());
                 })
                 .sorted(Comparator.comparing(LinkView.Topic::name))
                 .toList();

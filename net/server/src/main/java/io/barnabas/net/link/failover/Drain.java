@@ -171,6 +171,7 @@ final class Drain {
             session.say("the source changed during the comparison; comparing again");
             return;
         }
+        Map<TopicPartition, Long> starts = Failover.starts(failover.findLeaders(link));
         LinkStatus status = checkedStatus(link);
         if (!source.isRefusedEverywhere(closing.closed())
                 || !source.ends(partitions, closing.closed()).equals(ends)) {
@@ -185,7 +186,7 @@ final class Drain {
         allNotes.addAll(failover.settleReversal(link, status));
         session.awaitCommand();
         proposal = new Proposal(status, allNotes);
-        failover.commit(link, ends);
+        failover.commit(link, starts, ends);
     }
 
     private DrainComparison comparison() {

@@ -2,6 +2,7 @@ package io.barnabas.net.link.failover;
 
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
@@ -95,7 +96,8 @@ final class Failover {
         if (!paused.id().equals(link.id()) || paused.state() != Link.State.PAUSED) {
             throw LinkException.unavailable("link '" + name + "' was changed concurrently");
         }
-        commit(paused, ends(findLeaders(paused)));
+        Map<TopicPartition, LedMirror> led = findLeaders(paused);
+        commit(paused, starts(led), ends(led));
         FailoverRule rule = awaitWritable(link(name), before);
         return logged(rule.report(Outcome.FAILED_OVER, needsProbe ? Boolean.FALSE : probe.answersSoon(), notes));
     }
@@ -158,18 +160,35 @@ final class Failover {
         return ends;
     }
 
+    static Map<TopicPartition, Long> starts(Map<TopicPartition, LedMirror> led) {
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        led.forEach((id, leader) -> starts.put(id, leader.start()));
+        return starts;
+    }
+
     /** Opens the topics of a link, unless it has changed. */
-    void commit(Link link, Map<TopicPartition, Long> ends) {
-        Map<UUID, List<Long>> forkOffsets = new HashMap<>();
+    void commit(Link link, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+        boolean storesStarts = broker.quorum().image().has(FeatureLevels.Feature.HISTORIES);
+        LinkCalls.propose(
+                broker,
+                new LinkCommand.FailOverLink(
+                        link.ref(),
+                        byTopic(link, ends),
+                        System.currentTimeMillis(),
+                        storesStarts ? byTopic(link, starts) : Map.of()));
+    }
+
+    private Map<UUID, List<Long>> byTopic(Link link, Map<TopicPartition, Long> offsets) {
+        Map<UUID, List<Long>> byTopic = new HashMap<>();
         for (TopicInfo topic : MirrorLeaders.topics(broker.quorum().image(), link)) {
-            forkOffsets.put(
+            byTopic.put(
                     topic.id(),
                     IntStream.range(0, topic.partitions().size())
-                            .mapToObj(number -> ends.getOrDefault(
+                            .mapToObj(number -> offsets.getOrDefault(
                                     new TopicPartition(topic.name(), number), MirrorTopic.UNKNOWN_FORK))
                             .toList());
         }
-        LinkCalls.propose(broker, new LinkCommand.FailOverLink(link.ref(), forkOffsets, System.currentTimeMillis()));
+        return byTopic;
     }
 
     /** Waits until the leaders of a link that has failed over take the records of producers. */

@@ -88,6 +88,7 @@ public final class MirrorLeaders {
                         replica.topic(),
                         replica.partition(),
                         commit.epoch(),
+                        replica.offsets().logStartOffset(),
 
                         // The leader commits its whole log once enough replicas are back.
                         replica.currentHighWatermark().orElse(replica.offsets().logEndOffset()),

@@ -37,6 +37,7 @@ public record LinkView(
      * @param sourceTopicId as Kafka prints it; empty if the source has no topic ids
      * @param forkOffsets by partition number, after a failover; -1 where it is unknown
      * @param diverged the partitions that are stored as diverged
+     * @param sharedStarts by partition number, the log start offsets at the failover; -1 or missing where they are unknown
      */
     public record Topic(
             String name,
@@ -44,11 +45,13 @@ public record LinkView(
             String sourceTopicId,
             int partitions,
             List<Long> forkOffsets,
-            List<Integer> diverged) {
+            List<Integer> diverged,
+            List<Long> sharedStarts) {
 
         /** Earlier releases do not send all fields. */
         public Topic {
             diverged = Objects.requireNonNullElse(diverged, List.of());
+            sharedStarts = Objects.requireNonNullElse(sharedStarts, List.of());
         }
     }
 

@@ -169,7 +169,8 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
             List<Long> offsets = fork.map(LinkView.Topic::forkOffsets).orElse(List.of());
             MirrorTopic mirror = new MirrorTopic(primaryId, 0, offsets);
             if (fork.isPresent() && image.has(FeatureLevels.Feature.HISTORIES)) {
-                mirror = mirror.withDivergedAtFork(fork.get().diverged());
+                mirror = mirror.withDivergedAtFork(fork.get().diverged())
+                        .withSharedStarts(fork.get().sharedStarts());
             }
             topics.put(here.id(), mirror);
         }

@@ -124,7 +124,7 @@ class FailoverRuleTest {
     }
 
     private static LedMirror led(boolean isOpen, boolean canCommit) {
-        return new LedMirror("orders", 0, 1, 0, isOpen, canCommit);
+        return new LedMirror("orders", 0, 1, 0, 0, isOpen, canCommit);
     }
 
     private static LinkStatus.Partition partition(int number, Long end, Long sourceEnd) {

@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.link.message.LinkView;
@@ -24,6 +25,8 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReversePlanTest {
 
@@ -60,7 +63,8 @@ class ReversePlanTest {
                 ReversePlan.kafkaId(id).toString(),
                 2,
                 List.of(7L, -1L),
-                List.of(0)));
+                List.of(0),
+                List.of(3L, -1L)));
         return id;
     }
 
@@ -202,6 +206,17 @@ class ReversePlanTest {
         assertThat(ReversePlan.forks(old, link, primary, Map.of()))
                 .containsEntry(new TopicPartition("orders", 0), new Fork(7, false, true, 10))
                 .containsEntry(new TopicPartition("orders", 1), new Fork(0, false, false, 10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 7", "9, 3"})
+    void originalsEndWhereTheNewPrimaryBeganAtTheFailover(int level, long end) {
+        old = old.withFeatureLevel(level);
+        UUID orders = mirrored("orders", 2, "");
+        MirrorTopic mirror = begin().mirror(orders).orElseThrow();
+
+        assertThat(mirror.mayHaveOriginals(0, end - 1)).isTrue();
+        assertThat(mirror.mayHaveOriginals(0, end)).isFalse();
     }
 
     @Test
