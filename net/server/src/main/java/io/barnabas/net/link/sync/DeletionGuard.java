@@ -26,9 +26,9 @@ final class DeletionGuard {
             "the source may be damaged: a mirror partition has diverged or cannot be compared, or the source awaits 'quorum confirm-settings'";
 
     /** The time for which a round waits for the next fetches. */
-    private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(2);
+    static final long WAIT_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final Standby standby;
 

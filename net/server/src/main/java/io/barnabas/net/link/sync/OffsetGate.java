@@ -36,13 +36,13 @@ final class OffsetGate {
         return passedNs;
     }
 
-    /** Lowers the source's side of the groups, whose reading began at {@code readNs}, to the offsets that are safe. */
-    void holdBack(Round round, long readNs, Map<Item, Sides> groups, MirrorEnds here) {
+    /** Lowers the source's side of the groups, which was read from {@code atNs} to {@code readNs}, to the offsets that are safe. */
+    void holdBack(Round round, long atNs, long readNs, Map<Item, Sides> groups, MirrorEnds here) {
         Map<Item, Map<TopicPartition, Position>> positions = new HashMap<>();
         groups.forEach((group, sides) -> positions.put(group, Map.copyOf(sides.source())));
-        Snapshot now =
-                new Snapshot(readNs, positions, ahead(groups, Map.of()).isEmpty() ? Map.of() : sourceEnds(round, here));
-        Optional<Snapshot> passed = snapshots.next(now, here.verified());
+        Snapshot now = new Snapshot(
+                atNs, readNs, positions, ahead(groups, Map.of()).isEmpty() ? Map.of() : sourceEnds(round, here));
+        Optional<Snapshot> passed = snapshots.next(now, here);
         passedNs = passed.map(Snapshot::atNs).or(this::passedNs);
 
         Map<Item, Map<TopicPartition, Position>> safe =
@@ -52,10 +52,10 @@ final class OffsetGate {
         groups.forEach((group, sides) -> OffsetSnapshots.holdBack(sides, safe.getOrDefault(group, Map.of()), starts));
 
         // A drain waits for missing records by itself, but has to repeat a round that could not compare the ends.
-        for (TopicPartition id : now.behind(here.verified())) {
+        Set<TopicPartition> compared = here.verifiedAfter(readNs).keySet();
+        for (TopicPartition id : now.behind(here)) {
             if (round.isRequested()
-                    && (!here.verified().containsKey(id)
-                            || now.ends().getOrDefault(id, 0L) == OffsetSnapshots.UNKNOWN_END)) {
+                    && (!compared.contains(id) || now.ends().getOrDefault(id, 0L) == OffsetSnapshots.UNKNOWN_END)) {
                 round.delays()
                         .add(
                                 LinkProblem.Kind.NO_LEADER,

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -61,13 +62,14 @@ final class OffsetTask {
     }
 
     void run(OffsetGate gate) {
-        long readNs = System.nanoTime();
+        long atNs = System.nanoTime();
         long expiringBeforeMs = System.currentTimeMillis()
                 - TimeUnit.MINUTES.toMillis(GroupConfigs.OFFSETS_RETENTION_MINUTES.in(
                                 standby.broker().nodeSettings().inForce()))
                         / 2;
         Map<Item, Sides> groups = new HashMap<>();
         read().forEach((group, positions) -> groups.put(group, sides(group, positions, expiringBeforeMs)));
+        long readNs = System.nanoTime();
         groups.forEach((group, sides) -> {
             if (sides.source().isEmpty() && sides.here().isEmpty()) {
                 owning.remove(group);
@@ -75,9 +77,9 @@ final class OffsetTask {
         });
         leaveOutOtherTopics(groups);
         leaveOutHeldRemovals(groups);
-        MirrorEnds ends = ends(groups.values());
+        MirrorEnds ends = ends(groups.values(), readNs);
         leaveOut(groups.values(), ends.diverged()::contains);
-        gate.holdBack(round, readNs, groups, ends);
+        gate.holdBack(round, atNs, readNs, groups, ends);
         OffsetRequests requests = new OffsetRequests(standby, mirrors);
         for (List<Item> batch : Standby.batches(groups.keySet())) {
             Map<Item, CompletableFuture<Errors>> writes = new HashMap<>();
@@ -215,11 +217,21 @@ final class OffsetTask {
         }
     }
 
-    /** Asks the leaders of the mirror partitions, if an offset has to change. */
-    private MirrorEnds ends(Collection<Sides> groups) {
-        return groups.stream().allMatch(sides -> sides.outdated().isEmpty())
-                ? MirrorEnds.NONE
-                : MirrorEnds.of(Standby.await(new LinkSurvey(standby.broker()).status(link)));
+    /** Asks the leaders of the mirror partitions, if an offset has to change. A requested round waits for their next fetches. */
+    private MirrorEnds ends(Collection<Sides> groups, long readNs) {
+        if (groups.stream().allMatch(sides -> sides.outdated().isEmpty())) {
+            return MirrorEnds.NONE;
+        }
+        while (true) {
+            long askedNs = System.nanoTime();
+            MirrorEnds ends = MirrorEnds.of(Standby.await(new LinkSurvey(standby.broker()).status(link)), askedNs);
+            if (!round.isRequested()
+                    || askedNs - readNs > DeletionGuard.WAIT_NS
+                    || ends.verifiedAfter(readNs).equals(ends.verified())) {
+                return ends;
+            }
+            LockSupport.parkNanos(DeletionGuard.POLL_NS);
+        }
     }
 
     private void reportWaiting(TopicPartition id, MirrorEnds ends) {

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which of the source's group offsets the standby may have. An application writes its output, to any topic, before
- * it commits. So offsets are safe once the standby has reached the ends that the source had after they were read.
+ * it commits. So offsets are safe once the standby has reached the ends that the source had after they were read,
+ * and has compared its logs with the source since.
  *
- * <p>Under constant load the newest offsets are never safe, so one earlier snapshot waits for its records.
+ * <p>The newest offsets are seldom safe, so one earlier snapshot waits for its records and for the next fetch.
  */
 public final class OffsetSnapshots {
     /** The end of a partition whose leader at the source does not answer. */
@@ -26,11 +27,15 @@ public final class OffsetSnapshots {
     /**
      * The source's offsets at one time.
      *
+     * @param atNs the time at which the reading of the offsets began
+     * @param readNs the time at which it ended
      * @param ends the source's ends after that time, for all partitions that the link can mirror
      */
-    public record Snapshot(long atNs, Map<Item, Map<TopicPartition, Position>> groups, Map<TopicPartition, Long> ends) {
-        /** Returns the partitions that end earlier on the standby. */
-        public List<TopicPartition> behind(Map<TopicPartition, Long> mirrored) {
+    public record Snapshot(
+            long atNs, long readNs, Map<Item, Map<TopicPartition, Position>> groups, Map<TopicPartition, Long> ends) {
+        /** Returns the partitions that end earlier on the standby, or were not compared since the reading. */
+        public List<TopicPartition> behind(MirrorEnds here) {
+            Map<TopicPartition, Long> mirrored = here.verifiedAfter(readNs);
             return ends.entrySet().stream()
                     .filter(end -> mirrored.getOrDefault(end.getKey(), 0L) < end.getValue())
                     .map(Map.Entry::getKey)
@@ -39,7 +44,7 @@ public final class OffsetSnapshots {
 
         /** Forgets the partitions that have left the link, and replaces ends that were unknown or have been truncated. */
         private Snapshot within(Map<TopicPartition, Long> laterEnds) {
-            Snapshot next = new Snapshot(atNs, new HashMap<>(), new HashMap<>());
+            Snapshot next = new Snapshot(atNs, readNs, new HashMap<>(), new HashMap<>());
             laterEnds.forEach((id, end) -> next.ends.put(id, Math.min(end, ends.getOrDefault(id, 0L))));
             groups.forEach((group, positions) -> {
                 Map<TopicPartition, Position> kept = new HashMap<>(positions);
@@ -51,13 +56,13 @@ public final class OffsetSnapshots {
     }
 
     /** Takes the present snapshot, and returns the newest one that has become safe. */
-    public Optional<Snapshot> next(Snapshot now, Map<TopicPartition, Long> mirrored) {
-        if (now.behind(mirrored).isEmpty()) {
+    public Optional<Snapshot> next(Snapshot now, MirrorEnds here) {
+        if (now.behind(here).isEmpty()) {
             waiting = null;
-            return Optional.of(now);
+            return Optional.of(now.within(now.ends()));
         }
         Snapshot earlier = waiting == null ? now : waiting.within(now.ends());
-        boolean isSafe = earlier.behind(mirrored).isEmpty();
+        boolean isSafe = earlier.behind(here).isEmpty();
         waiting = isSafe ? now : earlier;
         return isSafe ? Optional.of(earlier) : Optional.empty();
     }

@@ -23,6 +23,8 @@ class OffsetSnapshotsTest {
     private OffsetSnapshots snapshots = new OffsetSnapshots();
     private Map<TopicPartition, Position> here = Map.of();
     private long start;
+    private long nowNs;
+    private long agreedNs = Long.MAX_VALUE;
 
     @Test
     void anOffsetNeverPassesTheMirroredOutputAndEndsExact() {
@@ -62,11 +64,32 @@ class OffsetSnapshotsTest {
         assertThat(round(20, 80, 70)).isEqualTo(20);
     }
 
+    @Test
+    void anOffsetWaitsForAComparisonThatIsLaterThanItsReading() {
+        assertThat(round(100, 100, 200)).isEqualTo(100);
+        agreedNs = 5;
+        nowNs = 10;
+        assertThat(round(160, 160, 200)).isEqualTo(100);
+        nowNs = 20;
+        assertThat(round(170, 170, 200)).isEqualTo(100);
+
+        agreedNs = 15;
+        nowNs = 30;
+        assertThat(round(180, 180, 200)).isEqualTo(160);
+    }
+
     private long round(long committed, long sourceEnd, long mirrored) {
         Map<TopicPartition, Position> source = Map.of(ORDERS, new Position(committed, ""));
-        Snapshot now = new Snapshot(0, Map.of(GROUP, source), Map.of(ORDERS, committed, INVOICES, sourceEnd));
+        Snapshot now =
+                new Snapshot(nowNs, nowNs, Map.of(GROUP, source), Map.of(ORDERS, committed, INVOICES, sourceEnd));
+        MirrorEnds ends = new MirrorEnds(
+                Map.of(ORDERS, committed, INVOICES, mirrored),
+                Map.of(ORDERS, agreedNs, INVOICES, agreedNs),
+                Set.of(),
+                Set.of(),
+                Set.of());
         Map<TopicPartition, Position> safe = snapshots
-                .next(now, Map.of(ORDERS, committed, INVOICES, mirrored))
+                .next(now, ends)
                 .map(passed -> passed.groups().get(GROUP))
                 .orElse(Map.of());
         Sides sides = new Sides(new HashMap<>(source), here, Set.of(), true);

@@ -113,25 +113,29 @@ class SyncRulesTest {
     @Test
     void offsetsNeedAPartitionThatWasComparedWithTheSource() {
         List<LinkStatus.Partition> partitions = List.of(
-                new LinkStatus.Partition(0, 1, 50L, 60L, null, null, null, null),
+                new LinkStatus.Partition(0, 1, 50L, 60L, null, null, 3L, null),
                 new LinkStatus.Partition(1, 1, 0L, null, null, null, null, null),
                 new LinkStatus.Partition(2, 1, 50L, null, null, null, null, null),
                 new LinkStatus.Partition(3, 1, 50L, null, null, null, null, null),
                 new LinkStatus.Partition(4, null, null, null, null, null, null, null));
-        MirrorEnds ends = MirrorEnds.of(new LinkStatus(
-                "paris",
-                LinkStatus.State.ACTIVE,
-                0,
-                "h:1",
-                LinkStatus.Condition.TROUBLED,
-                null,
-                null,
-                null,
-                Map.of(),
-                List.of(new LinkStatus.Problem(LinkProblem.Kind.DIVERGED, "", "", List.of("orders:3"))),
-                List.of(new LinkStatus.Topic("orders", null, null, partitions))));
+        MirrorEnds ends = MirrorEnds.of(
+                new LinkStatus(
+                        "paris",
+                        LinkStatus.State.ACTIVE,
+                        0,
+                        "h:1",
+                        LinkStatus.Condition.TROUBLED,
+                        null,
+                        null,
+                        null,
+                        Map.of(),
+                        List.of(new LinkStatus.Problem(LinkProblem.Kind.DIVERGED, "", "", List.of("orders:3"))),
+                        List.of(new LinkStatus.Topic("orders", null, null, partitions))),
+                10_000_000);
 
         assertThat(ends.verified()).isEqualTo(Map.of(ORDERS, 50L, new TopicPartition("orders", 1), 0L));
+        assertThat(ends.verifiedAfter(5_000_000)).isEqualTo(ends.verified());
+        assertThat(ends.verifiedAfter(7_000_000)).containsOnlyKeys(new TopicPartition("orders", 1));
         assertThat(ends.unverified()).containsExactly(new TopicPartition("orders", 2));
         assertThat(ends.diverged()).containsExactly(new TopicPartition("orders", 3));
     }
