@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules.group;
 
 import io.barnabas.metadata.rules.group.GroupRecord.CommittedOffset;
 import io.barnabas.metadata.rules.image.DeletionHold;
+import io.barnabas.metadata.rules.image.Link;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,8 @@ import java.util.function.Predicate;
 /**
  * Removes offsets that have been unused for long (KIP-211): those of an empty group, or of a topic that no member is
  * subscribed to. Offsets of deleted topics go too, and so does a group that has neither members nor offsets.
+ *
+ * <p>Mirrored offsets are in use at the source. Their link removes them, and their retention begins at the failover.
  */
 final class OffsetExpiry {
 
@@ -82,8 +85,19 @@ final class OffsetExpiry {
         if (sinceMs.isEmpty() || DeletionHold.coversCluster(turn.image())) {
             return false;
         }
+        long unusedSinceMs = sinceMs.getAsLong();
+        for (Link link : turn.image().links().all()) {
+            if (!link.hasOffsetsOf(group.id())) {
+                continue;
+            }
+            if (!link.ownsTopics()) {
+                unusedSinceMs = Math.max(unusedSinceMs, link.stateSinceMs());
+            } else if (link.mirror(offset.topicId()).isPresent()) {
+                return false;
+            }
+        }
         long retentionMs = groups.settings().offsets().retentionMs();
-        return turn.nowMs() >= offset.expiresMs().orElse(sinceMs.getAsLong() + retentionMs);
+        return turn.nowMs() >= offset.expiresMs().orElse(unusedSinceMs + retentionMs);
     }
 
     /** Removes the offsets of topics that were deleted just now, in groups that do not commit at this moment. */

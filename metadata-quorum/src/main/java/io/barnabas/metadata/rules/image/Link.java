@@ -36,6 +36,9 @@ public record Link(
     /** The topic setting that closes a log to all but copied batches. */
     public static final String FOLLOWS = "follows";
 
+    /** The prefix of the {@link #items} that stand for the committed offsets of a group. */
+    public static final String GROUP_OFFSETS = "group-offsets:";
+
     public Link {
         mirrors = persistent(mirrors);
         items = items instanceof TreePSet<String> ? items : TreePSet.from(items);
@@ -96,6 +99,11 @@ public record Link(
     /** Whether only this link may write to its mirror topics, which is so until the failover. */
     public boolean ownsTopics() {
         return state != State.FAILED_OVER;
+    }
+
+    /** Whether the link has brought the committed offsets of a group. */
+    public boolean hasOffsetsOf(String group) {
+        return items.contains(GROUP_OFFSETS + group);
     }
 
     public Optional<MirrorTopic> mirror(UUID topicId) {

@@ -467,6 +467,31 @@ class OffsetRulesTest {
     }
 
     @Test
+    void theRetentionOfMirroredOffsetsBeginsAtTheFailover() {
+        commit(at("u", 0, 2, ""));
+        Link link = link().withItems(List.of(Link.GROUP_OFFSETS + "g"), List.of());
+        shard.image(shard.image().withLink(link));
+        shard.call(mirror(link, at("t", 0, 7, "")));
+        shard.pass(2 * OFFSETS.retentionMs());
+        assertThat(offsets()).containsExactly(7L);
+
+        shard.image(shard.image().withLink(link.withState(Link.State.FAILED_OVER, shard.nowMs(), 9)));
+        shard.pass(OFFSETS.retentionMs() - 1);
+        assertThat(offsets()).containsExactly(7L);
+        shard.pass(2 * OFFSETS.checkIntervalMs());
+        assertThat(offsets()).isEmpty();
+    }
+
+    @Test
+    void aGroupOfTheStandbyLosesItsOffsetsOnAMirrorTopicAsUsual() {
+        shard.image(shard.image().withLink(link()));
+        commit(at("t", 0, 7, ""));
+        shard.pass(2 * OFFSETS.retentionMs());
+
+        assertThat(offsets()).isEmpty();
+    }
+
+    @Test
     void aLinkSetsAndRemovesTheStartOffsetsOfAShareGroup() {
         Link link = link();
         shard.image(shard.image().withLink(link));

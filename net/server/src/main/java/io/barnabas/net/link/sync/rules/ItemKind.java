@@ -2,6 +2,7 @@ package io.barnabas.net.link.sync.rules;
 
 import io.barnabas.metadata.rules.access.AccessRule;
 import io.barnabas.metadata.rules.access.QuotaEntity;
+import io.barnabas.metadata.rules.image.Link;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -16,7 +17,7 @@ public enum ItemKind {
     ACL("acl:"),
     QUOTA("quota:"),
     GROUP_SETTINGS("group-settings:"),
-    GROUP_OFFSETS("group-offsets:"),
+    GROUP_OFFSETS(Link.GROUP_OFFSETS),
     SHARE_OFFSETS("share-offsets:"),
     /** A failed-over link of the source, whose items this link has taken over. */
     INHERITANCE("inherited:");
