@@ -311,6 +311,21 @@ class GoldenMetadataTest {
                 .withRemoved(Optional.of(new RemovedRecords(List.of(ID), List.of(0L, 9L))));
         commands.put(
                 "CreateReversingLink.Removed", new LinkCommand.CreateReversingLink(CREATE_LINK, Map.of(ID, emptied)));
+        MirrorTopic forked = new MirrorTopic("t", 5, List.of(600L, -1L))
+                .withDivergedAtFork(List.of(0))
+                .withSharedStarts(List.of(40L, -1L));
+        commands.put(
+                "CreateReversingLink.Forked", new LinkCommand.CreateReversingLink(CREATE_LINK, Map.of(ID, forked)));
+        commands.put(
+                "FailOverLink.StartOffsets",
+                new LinkCommand.FailOverLink(LINK.ref(), Map.of(), 9, Map.of(ID, List.of(40L, -1L))));
+        commands.put(
+                "AddMirrorTopic.SharedStarts",
+                new LinkCommand.AddMirrorTopic(
+                        LINK.ref(),
+                        new MetadataCommand.CreateTopic(ID, "orders", 2, 3, List.of(), Map.of()),
+                        "t",
+                        List.of(40L, -1L)));
         for (HistoryCause cause : List.of(
                 new HistoryCause.QuorumRecovery(1),
                 new HistoryCause.Restore(),
