@@ -102,6 +102,12 @@ final class GroupStore implements GroupRecords, AutoCloseable {
         });
     }
 
+    /** Removes the offsets that open transactions would commit for a group. */
+    void removePending(String group) throws IOException {
+        byte[] key = GroupKeys.group(group);
+        write((batch, writer) -> batch.deleteRange(open().pendingOffsets(), key, GroupKeys.after(key)));
+    }
+
     /** See {@link GroupLogWriter#number}. */
     void number(int partitions) throws IOException {
         write((batch, writer) -> writer.number(batch, partitions));

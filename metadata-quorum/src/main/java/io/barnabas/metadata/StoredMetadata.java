@@ -5,8 +5,6 @@ import io.barnabas.metadata.rules.MetadataRules;
 import io.barnabas.metadata.rules.OffsetRewind;
 import io.barnabas.metadata.rules.Outcome;
 import io.barnabas.metadata.rules.QuorumRecoveryRules;
-import io.barnabas.metadata.rules.group.GroupRecord.CommittedOffset;
-import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -147,24 +145,11 @@ public final class StoredMetadata {
             groups.restore(scratch, files.snapshot().flatMap(MetadataSnapshots.Snapshot::groups));
             new Replay(Optional.of(groups));
             groups.skipLostEntries();
-            rewind(groups, rewind);
+            RewoundGroups.write(groups, rewind, System.currentTimeMillis());
             new RaftFiles(target).create(entry, ImageCodec.encode(recovered), groups::checkpoint);
         }
         FileUtils.deleteFully(scratch);
         DurableFiles.force(target);
-    }
-
-    /** The log also has commits that were refused, so the store decides which offsets are higher. */
-    private static void rewind(GroupStore groups, OffsetRewind rewind) throws IOException {
-        for (OffsetRewind.Change change : rewind.changes()) {
-            CommittedOffset earlier = change.to();
-            if (groups.offset(earlier.group(), earlier.topic(), earlier.partition())
-                    .filter(stored -> stored.topicId().equals(earlier.topicId()) && stored.offset() > earlier.offset())
-                    .isPresent()) {
-                groups.apply(List.of(
-                        new MetadataCommand.ShardRecords(GroupShards.of(earlier.group()), 0, List.of(earlier))));
-            }
-        }
     }
 
     /** The result of applying the log to the newest snapshot. */

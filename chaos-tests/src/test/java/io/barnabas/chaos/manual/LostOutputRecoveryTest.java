@@ -1,15 +1,22 @@
 package io.barnabas.chaos.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.shared.ClusterClient;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,9 +35,11 @@ class LostOutputRecoveryTest {
     Path directory;
 
     private Machines machines;
+    private final List<KafkaConsumer<byte[], byte[]>> members = new ArrayList<>();
 
     @AfterEach
     void stop() throws Exception {
+        members.forEach(member -> member.close(CloseOptions.timeout(Duration.ZERO)));
         machines.stopAll();
     }
 
@@ -51,6 +60,11 @@ class LostOutputRecoveryTest {
                     .all()
                     .get();
         }
+        for (String protocol : List.of("classic", "consumer")) {
+            KafkaConsumer<byte[], byte[]> member = member(protocol);
+            assertThat(offsetsRead(member, 3)).containsExactly(2L, 3L, 4L);
+            member.commitSync();
+        }
         // Node 1 has the offsets once it serves a later topic.
         Records.create(machines, "later", 1, 1);
         machines.stopAll();
@@ -69,6 +83,39 @@ class LostOutputRecoveryTest {
             assertThat(offsetsOf(admin, "invoicing")).isEqualTo(Map.of(ORDERS, new OffsetAndMetadata(2)));
             assertThat(offsetsOf(admin, "billing")).isEqualTo(Map.of(INVOICES, new OffsetAndMetadata(0)));
         }
+        for (KafkaConsumer<byte[], byte[]> member : members) {
+            assertThat(offsetsRead(member, 3)).containsExactly(2L, 3L, 4L);
+        }
+    }
+
+    /** Starts a consumer that keeps running through the recovery, in a group with the name of its protocol. */
+    private KafkaConsumer<byte[], byte[]> member(String protocol) {
+        KafkaConsumer<byte[], byte[]> member = new KafkaConsumer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        machines.bootstrap(),
+                        "group.id",
+                        protocol,
+                        "group.protocol",
+                        protocol,
+                        "auto.offset.reset",
+                        "earliest",
+                        "enable.auto.commit",
+                        "false"),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer());
+        members.add(member);
+        member.subscribe(List.of(ORDERS.topic()));
+        return member;
+    }
+
+    private static List<Long> offsetsRead(KafkaConsumer<byte[], byte[]> member, int count) {
+        List<Long> offsets = new ArrayList<>();
+        await().pollInSameThread().until(() -> {
+            member.poll(Duration.ofMillis(100)).forEach(record -> offsets.add(record.offset()));
+            return offsets.size() >= count;
+        });
+        return offsets;
     }
 
     private static Map<TopicPartition, OffsetAndMetadata> offsetsOf(Admin admin, String group) throws Exception {

@@ -109,6 +109,8 @@ final class RecoveryPlanText {
             if (groups.rewound().size() > MOST_OFFSETS) {
                 lines.add("  and " + (groups.rewound().size() - MOST_OFFSETS) + " more; --output json lists all");
             }
+            lines.add("Their members have to join again. Stop applications that assign partitions themselves, such as"
+                    + " Flink jobs, before you start the node: they would commit the later offsets again.");
         }
         notRewound(groups).ifPresent(lines::add);
     }

@@ -127,8 +127,8 @@ public enum StateKind {
     POSITIONS(
             "Offsets of groups",
             "CommittedOffset OffsetRemoved ShareProgress",
-            "Groups [go back](recovery.md#group-offsets) to offsets that are no newer than the surviving records, by at most an"
-                    + " hour. **If that is not enough, the command names the groups to rewind.**",
+            "Groups [go back](recovery.md#group-offsets) to offsets that are no newer than the surviving records. **If that would undo more than an"
+                    + " hour of commits, the command names the groups to rewind.**",
             "Groups resume at offsets that are no newer than the copied records, and read some records again."),
 
     SCHEMA_IDS(
