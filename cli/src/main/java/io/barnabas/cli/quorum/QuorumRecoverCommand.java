@@ -117,7 +117,6 @@ final class QuorumRecoverCommand implements Runnable {
             }
             Progress progress = finish(node, out);
             List<String> unannounced = plan.unannounced(progress.losses);
-            RecoveryPlanText.notRewound(plan.groups()).ifPresent(out::println);
             printJson(plan, progress.failures, unannounced);
             report(node, progress, unannounced, out);
         } catch (InvalidNodeConfigException | DataDirectoryException | IOException e) {

@@ -3,9 +3,9 @@ package io.barnabas.cli.quorum;
 import io.barnabas.cli.shared.Controls;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.net.client.HistoryNotes;
+import io.barnabas.net.node.recovery.GroupRewind;
 import io.barnabas.net.node.recovery.QuorumRecovery;
 import io.barnabas.net.node.recovery.RecoveryPlan;
-import io.barnabas.net.text.SkippedInput;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The plan of a recovery, in words for the operator who has to agree to it. */
@@ -112,16 +111,9 @@ final class RecoveryPlanText {
             lines.add("Their members have to join again. Stop applications that assign partitions themselves, such as"
                     + " Flink jobs, before you start the node: they would commit the later offsets again.");
         }
-        notRewound(groups).ifPresent(lines::add);
-    }
-
-    /** Returns the warning about the groups that only the operator can rewind. */
-    static Optional<String> notRewound(RecoveryPlan.Groups groups) {
-        return groups.notRewound().isEmpty()
-                ? Optional.empty()
-                : Optional.of("The earlier positions of these groups and queues are unknown, so they are not rewound: "
-                        + Controls.shown(String.join(", ", groups.notRewound())) + ". "
-                        + SkippedInput.warning("a partition that may have lost records"));
+        if (!groups.notRewound().isEmpty()) {
+            lines.add(Controls.shown(GroupRewind.notRewound(String.join(", ", groups.notRewound()))));
+        }
     }
 
     /** Adds a sentence about some partitions, and a line for each of their topics. */

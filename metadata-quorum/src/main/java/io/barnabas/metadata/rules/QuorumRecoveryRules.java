@@ -88,12 +88,13 @@ public final class QuorumRecoveryRules {
                                 .withIncomplete(earlier.incomplete())
                                 .withSalvaged(earlier.salvaged())
                                 .withCovered(hasSameSurvivors ? earlier.covered() : Map.of())
+                                .withNotRewound(earlier.notRewound().stream().toList())
                                 .values());
         return imageOf(MetadataRules.apply(
                 next, new MetadataCommand.BeginHistory(seed, new HistoryCause.QuorumRecovery(self)), index));
     }
 
-    /** Returns a recovered image that knows for which partitions the groups were rewound. */
+    /** Returns a recovered image that knows for which partitions the groups were rewound, and which groups were not. */
     public static MetadataImage withRewind(MetadataImage recovered, OffsetRewind rewind) {
         Map<UUID, Set<Integer>> covered = rewind.covered().stream()
                 .collect(Collectors.groupingBy(
@@ -101,7 +102,10 @@ public final class QuorumRecoveryRules {
                         Collectors.mapping(PartitionIds::partition, Collectors.toSet())));
         return recovered.withConfigs(
                 RecoveryState.RESOURCE,
-                RecoveryState.of(recovered).withCovered(covered).values());
+                RecoveryState.of(recovered)
+                        .withCovered(covered)
+                        .withNotRewound(rewind.unknownGroups())
+                        .values());
     }
 
     /** Returns the replication factor of each topic, or the one that it was about to get. */

@@ -229,6 +229,19 @@ class OffsetRewindTest {
     }
 
     @Test
+    void aRepeatedRecoveryStillNamesTheGroupsThatWereNotRewound() {
+        history.append(List.of(new GroupRecord.ShareProgress("queue", "input", 0, 8, List.of())));
+        long index = QuorumRecoveryRules.SKIPPED_INDEXES;
+        Map<Integer, String> survivor = Map.of(1, "a");
+        MetadataImage first = QuorumRecoveryRules.withRewind(
+                QuorumRecoveryRules.recover(history.image, 1, survivor, Map.of(), index, 1), history.rewind());
+
+        MetadataImage second = QuorumRecoveryRules.withRewind(
+                QuorumRecoveryRules.recover(first, 1, survivor, Map.of(), 2 * index, 1), OffsetRewind.NONE);
+        assertThat(RecoveryState.of(second).notRewound()).contains("queue");
+    }
+
+    @Test
     void noGroupSkipsInputWithoutAWarning() throws Exception {
         int[] checked = {0};
         Seeds.run("rewinding", 500, random -> checked[0] += checkRandomHistory(random));

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules.image;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,8 @@ public record RecoveryState(Map<String, String> values) {
     private static final String INCOMPLETE = "incomplete.";
     private static final String SALVAGED = "salvaged.";
     private static final String COVERED = "covered.";
+    private static final String NOT_REWOUND = "not.rewound";
+    private static final int MOST_NAMED = 1_000;
     private static final String SURVIVING_INDEX = "surviving.index";
 
     public RecoveryState {
@@ -141,6 +144,22 @@ public record RecoveryState(Map<String, String> values) {
         return with(COVERED, more);
     }
 
+    /** A list in words of the groups that an unfinished recovery could not rewind; empty if there are none. */
+    public Optional<String> notRewound() {
+        return Optional.ofNullable(values.get(NOT_REWOUND));
+    }
+
+    /** Returns this state with the groups that are {@link #notRewound}. */
+    public RecoveryState withNotRewound(Collection<String> groups) {
+        if (groups.isEmpty()) {
+            return this;
+        }
+        String rest = groups.size() > MOST_NAMED ? " and " + (groups.size() - MOST_NAMED) + " more" : "";
+        Map<String, String> next = new HashMap<>(values);
+        next.put(NOT_REWOUND, groups.stream().limit(MOST_NAMED).collect(Collectors.joining(", ", "", rest)));
+        return new RecoveryState(next);
+    }
+
     private RecoveryState with(String prefix, Map<UUID, Set<Integer>> more) {
         Map<UUID, Set<Integer>> known = partitions(prefix);
         Map<String, String> next = new HashMap<>(values);
@@ -205,7 +224,14 @@ public record RecoveryState(Map<String, String> values) {
     public List<String> keysOfUnfinished() {
         return values.keySet().stream()
                 .filter(key -> Stream.of(
-                                FINISHING_NODE, SURVIVING_INDEX, SURVIVOR, FACTOR, INCOMPLETE, SALVAGED, COVERED)
+                                FINISHING_NODE,
+                                SURVIVING_INDEX,
+                                SURVIVOR,
+                                FACTOR,
+                                INCOMPLETE,
+                                SALVAGED,
+                                COVERED,
+                                NOT_REWOUND)
                         .anyMatch(key::startsWith))
                 .sorted()
                 .toList();

@@ -141,6 +141,13 @@ public record GroupRewind(Broker broker) {
                 + String.join(", ", groups).replaceAll("\\p{Cc}", "?"));
     }
 
+    /** Returns the warning about a list of groups whose earlier positions are unknown. */
+    public static String notRewound(String groups) {
+        return "The earlier positions of these groups and queues are unknown, so they are not rewound: "
+                + groups.replaceAll("\\p{Cc}", "?") + ". "
+                + SkippedInput.warning("a partition that may have lost records");
+    }
+
     private static String sentence(OffsetLimits.Moved change) {
         return "group " + change.group() + " had read " + change.topic() + ":" + change.partition() + " up to offset "
                 + change.from() + "; its offset is reset to the " + (change.to() < change.from() ? "end" : "start")

@@ -7,7 +7,6 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.client.HeldReplica;
-import io.barnabas.net.client.SetAsideMessages;
 import io.barnabas.net.health.HealthCheck;
 import io.barnabas.net.health.rules.Cause;
 import io.barnabas.net.health.rules.PartitionHealth;
@@ -56,7 +55,6 @@ final class PartitionRecovery {
     private final Set<Loss> losses = new LinkedHashSet<>();
     private final Set<UUID> chosenTwice = new HashSet<>();
     private final Set<TopicPartition> repaired = new HashSet<>();
-    private Set<SetAsideMessages.Log> overwrittenEarlier = Set.of();
 
     /**
      * The state of the partitions in the end.
@@ -85,7 +83,6 @@ final class PartitionRecovery {
     void choose() throws InterruptedException, ExecutionException {
         progress.waitsFor("the surviving nodes to list their replicas");
         Map<UUID, List<HeldReplica>> held = election.survey(survivors());
-        overwrittenEarlier = election.overwritten(survivors());
         choose(image().partitionIds(partition -> partition.recovery().isPresent()), held);
         held.values().stream()
                 .flatMap(List::stream)
@@ -149,12 +146,13 @@ final class PartitionRecovery {
         return new Result(ends, failures, all);
     }
 
+    /** Includes the logs that an earlier attempt has set aside. */
     private List<Loss> lossesToUploads() throws InterruptedException, ExecutionException {
         if (repaired.isEmpty()) {
             return List.of();
         }
         return election.overwritten(survivors()).stream()
-                .filter(log -> !overwrittenEarlier.contains(log))
+                .filter(log -> repaired.contains(new TopicPartition(log.topic(), log.partition())))
                 .map(log -> log.topic() + ":" + log.partition())
                 .distinct()
                 .sorted()

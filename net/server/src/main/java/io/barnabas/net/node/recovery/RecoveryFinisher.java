@@ -117,6 +117,7 @@ public final class RecoveryFinisher implements AutoCloseable {
             tell(change);
         }
         new GroupRewind(broker).warning(result.losses(), state).ifPresent(this::tell);
+        state.notRewound().map(GroupRewind::notRewound).ifPresent(this::tell);
         propose(new MetadataCommand.SetReplicationFactors(state.replicationFactors()));
         for (int node : lostNodes(state)) {
             if (propose(new MetadataCommand.UnregisterNode(node)) instanceof CommandResult.Refused) {
