@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.client.RemoteCondition;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.control.LinkCalls;
 import io.barnabas.net.link.failover.rules.LedMirror;
@@ -83,13 +84,18 @@ public final class MirrorLeaders {
     }
 
     private static Optional<LedMirror> describe(PartitionReplica replica) {
+        PartitionReplica.Offsets offsets = replica.offsets();
+        // Without a manifest, the start of a tiered log is only a lower bound.
+        long start = RemoteCondition.of(replica)
+                .filter(RemoteCondition::knowsStart)
+                .map(RemoteCondition::startOffset)
+                .orElse(offsets.logStartOffset() == offsets.localStartOffset() ? offsets.logStartOffset() : -1);
         return replica.commitStatus()
                 .map(commit -> new LedMirror(
                         replica.topic(),
                         replica.partition(),
                         commit.epoch(),
-                        replica.offsets().logStartOffset(),
-
+                        start,
                         // The leader commits its whole log once enough replicas are back.
                         replica.currentHighWatermark().orElse(replica.offsets().logEndOffset()),
                         !replica.isCopy(),
