@@ -62,12 +62,24 @@ final class AppendIntake {
             CompletableFuture<AppendOutcome> outcome) {}
 
     /**
-     * Checks a batch and passes it on, or refuses it.
+     * Checks a batch and passes it on, or refuses it. A fault of the node fails the future, so that the caller releases the batch.
      *
      * @param batch stays unchanged until the future completes
      * @param append appends the batch as it is to be stored
      */
     CompletableFuture<AppendOutcome> take(
+            ByteBuffer batch,
+            LogConfig config,
+            RecordValidator validator,
+            Function<BatchCheck.Valid, CompletableFuture<AppendOutcome>> append) {
+        try {
+            return takeNow(batch, config, validator, append);
+        } catch (RuntimeException | Error e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private CompletableFuture<AppendOutcome> takeNow(
             ByteBuffer batch,
             LogConfig config,
             RecordValidator validator,
@@ -191,7 +203,7 @@ final class AppendIntake {
                     .thenApply(
                             refusal -> refusal.<CompletableFuture<AppendOutcome>>map(CompletableFuture::completedFuture)
                                     .orElseGet(() -> pass(judged.get(), first.append())));
-        } catch (InterruptedIOException | RuntimeException | OutOfMemoryError e) {
+        } catch (InterruptedIOException | RuntimeException | Error e) {
             passed = CompletableFuture.failedFuture(e);
         }
         // A refusal is known to the producer's context before the next batch is looked at.

@@ -132,6 +132,35 @@ class AppendIntakeTest {
         assertThat(next).isCompleted();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anErrorOfTheNodeFailsOnlyItsBatch(boolean isConverted) {
+        CompletableFuture<AppendOutcome> failing = intake.take(
+                batch(1),
+                isConverted ? GZIP : AS_SENT,
+                new RecordValidator() {
+                    @Override
+                    public void inspect(RecordStream record) {
+                        throw new UnsatisfiedLinkError("no codec");
+                    }
+
+                    @Override
+                    public boolean isAccepted() {
+                        return true;
+                    }
+
+                    @Override
+                    public CompletableFuture<Optional<AppendOutcome.Refused>> verdict() {
+                        return CompletableFuture.completedFuture(Optional.empty());
+                    }
+                },
+                this::append);
+        CompletableFuture<AppendOutcome> next = take(AS_SENT, batch(2));
+        work();
+        assertThat(failing).isCompletedExceptionally();
+        assertThat(next).isCompleted();
+    }
+
     @Test
     void aBadBatchIsRefusedWithoutWaiting() {
         take(GZIP, batch(1));

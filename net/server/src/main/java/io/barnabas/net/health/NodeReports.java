@@ -14,6 +14,7 @@ import io.barnabas.net.client.TaggedFields;
 import io.barnabas.net.health.rules.Disk;
 import io.barnabas.net.health.rules.NodeReport;
 import io.barnabas.net.health.rules.NodeReport.Leadership;
+import io.barnabas.net.kafka.FailingWrites;
 import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,6 +39,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
  *   of a replica, tag 10050    on a leader: its epoch, the voters that a record needs, 1 if commits are stalled, and the
  *                              nodes of the voters that it reaches (8 each, big-endian)
  *   of a replica, tag 10051    on a leader: those of these nodes that have every committed record (8 each)
+ *   of a replica, tag 10052    on a leader whose writes keep failing: the last error, UTF-8
  *   of a directory, tag 10050  the stage of its volume, the free space at which a full one takes records again, 1 if the
  *                              disk is slow, and 1 if it lacks inodes or quota (8 each); earlier releases omit the last two
  *   of the response, tag 10050 the replicas that have stopped and are in no log directory, a line "TOPIC PARTITION REASON"
@@ -49,6 +51,7 @@ public final class NodeReports {
 
     private static final int TAG = 10_050;
     private static final int HOLDERS_TAG = 10_051;
+    private static final int WRITE_FAILURE_TAG = 10_052;
     private static final int USAGES_TAG = 10_140;
     private static final int FIXED_NUMBERS = 3;
     private static final int USAGE_NUMBERS = 3;
@@ -88,7 +91,8 @@ public final class NodeReports {
     }
 
     /** Marks a replica as the leader if it is. The description must have all its other fields already. */
-    public static void addLeadership(DescribeLogDirsPartition described, PartitionReplica replica, int version) {
+    public static void addLeadership(
+            DescribeLogDirsPartition described, PartitionReplica replica, FailingWrites failing, int version) {
         if (version >= ReplicaCondition.FIRST_VERSION) {
             replica.commitStatus().ifPresent(status -> {
                 TaggedFields fields = new TaggedFields(described.unknownTaggedFields());
@@ -101,6 +105,7 @@ public final class NodeReports {
                 fields.add(
                         HOLDERS_TAG,
                         status.holders().stream().mapToLong(Integer::longValue).toArray());
+                failing.of(replica).ifPresent(reason -> fields.add(WRITE_FAILURE_TAG, reason));
             });
         }
     }
@@ -215,7 +220,8 @@ public final class NodeReports {
                         (int) numbers.get(0),
                         nodes(numbers, FIXED_NUMBERS),
                         (int) numbers.get(1),
-                        numbers.get(2) != 0));
+                        numbers.get(2) != 0,
+                        new TaggedFields(described.unknownTaggedFields()).text(WRITE_FAILURE_TAG)));
     }
 
     private static Set<Integer> nodes(LongBuffer numbers, int from) {

@@ -13,6 +13,12 @@ public final class TopicTraffic {
 
     private final Map<String, Counts> topics = new ConcurrentHashMap<>();
     private final PartitionTraffic partitions = new PartitionTraffic();
+    private final FailingWrites failing = new FailingWrites(System::nanoTime);
+
+    /** The partitions whose writes keep failing. */
+    public FailingWrites failing() {
+        return failing;
+    }
 
     /** The traffic of each partition. */
     public PartitionTraffic partitions() {

@@ -49,17 +49,13 @@ final class PendingProduce {
             this.answer = answer;
         }
 
-        /** Sets the outcome, or the failure that ends the whole request. May be called by any thread. */
-        void end(@Nullable AppendOutcome outcome, @Nullable Throwable error) {
+        /** Sets the outcome, unless there is one. May be called by any thread. */
+        void end(AppendOutcome outcome) {
             if (isAnswered.getAndSet(true)) {
                 return;
             }
             try {
-                if (outcome != null) {
-                    answer.accept(outcome);
-                } else {
-                    answered.completeExceptionally(error);
-                }
+                answer.accept(outcome);
             } catch (RuntimeException e) {
                 answered.completeExceptionally(e);
             }
@@ -108,10 +104,8 @@ final class PendingProduce {
         for (Append late : appends) {
             if (!late.isAnswered.get()) {
                 String reason = late.replica.insyncDelay().orElse("no majority of the replicas responded");
-                late.end(
-                        new AppendOutcome.Refused(
-                                AppendRefusal.TIMED_OUT, "not acknowledged within " + timeoutMs + " ms: " + reason),
-                        null);
+                late.end(new AppendOutcome.Refused(
+                        AppendRefusal.TIMED_OUT, "not acknowledged within " + timeoutMs + " ms: " + reason));
             }
         }
     }

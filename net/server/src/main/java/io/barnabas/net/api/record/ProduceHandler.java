@@ -200,8 +200,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
             if (outcome instanceof AppendOutcome.Appended) {
                 counts.written(bytes, count);
                 broker.traffic().partitions().written(led.replica().partitionId(), bytes, count);
-            } else if (outcome instanceof AppendOutcome.Refused) {
+            } else if (outcome instanceof AppendOutcome.Refused refused) {
                 counts.refused();
+                broker.traffic().failing().refused(led.replica(), refused);
             }
             fill(context, led, answer, outcome, pending);
             if (idempotent != null) {
@@ -223,7 +224,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                         : copy(led, copied, acks, held))
                 .whenComplete((outcome, error) -> {
                     held.giveBack();
-                    append.end(outcome, error);
+                    append.end(
+                            error == null ? outcome : broker.traffic().failing().failed(led.replica(), error));
                 });
     }
 

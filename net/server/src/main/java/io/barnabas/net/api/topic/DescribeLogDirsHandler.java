@@ -169,7 +169,7 @@ public final class DescribeLogDirsHandler
                         status.scrub().scrubbedAtMs())
                 .addTo(described, version);
         RemoteCondition.of(replica).ifPresent(remote -> remote.addTo(described, version));
-        NodeReports.addLeadership(described, replica, version);
+        NodeReports.addLeadership(described, replica, broker.traffic().failing(), version);
         Optional.ofNullable(broker.schedules().get(replica.topic()))
                 .ifPresent(schedule -> schedule.addTo(described, version));
         return described;

@@ -11,6 +11,7 @@ public enum Cause {
     MIN_INSYNC_REPLICAS("fewer replicas are available than min.insync.replicas requires"),
     STALLED("the leader has not committed any pending record for 10 s"),
     UPLOAD_BACKLOG("writes are rejected until uploads to remote storage catch up"),
+    WRITES_FAIL("the leader has kept failing writes for 10 s"),
     NO_LEADER("enough replicas exist, but no leader can reach a majority of them"),
     @JsonEnumDefaultValue
     NO_ANSWER("nodes that host replicas do not respond"),

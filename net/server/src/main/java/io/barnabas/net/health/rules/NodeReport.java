@@ -51,8 +51,16 @@ public record NodeReport(
      * @param reached the nodes of the voters that answer the leader; empty when its release does not report them
      * @param required the number of voters that must hold a record; 0 when its release does not report it
      * @param isStalled whether records wait and none has been committed for a long time
+     * @param writeFailure the last error, while writes keep failing
      */
-    public record Leadership(int epoch, Set<Integer> reached, int required, boolean isStalled) {}
+    public record Leadership(
+            int epoch, Set<Integer> reached, int required, boolean isStalled, Optional<String> writeFailure) {
+
+        /** Creates the state of a leader whose writes succeed. */
+        public Leadership(int epoch, Set<Integer> reached, int required, boolean isStalled) {
+            this(epoch, reached, required, isStalled, Optional.empty());
+        }
+    }
 
     /** Whether the replica of a partition is on a disk for which producers are refused. */
     boolean isOnFullDisk(TopicPartition partition) {

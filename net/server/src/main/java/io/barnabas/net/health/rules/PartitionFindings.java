@@ -36,6 +36,7 @@ final class PartitionFindings {
             case NODES_DOWN -> replica.state() == ReplicaHealth.State.DOWN;
             case NO_ANSWER -> replica.state() == ReplicaHealth.State.SILENT;
             case DISK_FULL -> replica.outOfSpace();
+            case WRITES_FAIL -> replica.state() == ReplicaHealth.State.WORKING && replica.failure() != null;
             default -> true;
         });
         String state = cause == Cause.NO_ANSWER
@@ -73,6 +74,12 @@ final class PartitionFindings {
                         + " that are down and repair the stopped replicas; " + describe;
             case STALLED -> "Check the disks of " + nodes + " and the network between them; " + describe;
             case UPLOAD_BACKLOG -> "Writes resume when the uploads have caught up";
+            case WRITES_FAIL ->
+                affected.getFirst().replicas().stream()
+                        .filter(replica -> replica.state() == ReplicaHealth.State.WORKING && replica.failure() != null)
+                        .findFirst()
+                        .map(leader -> "The last error on node " + leader.node() + ": " + leader.failure())
+                        .orElse("Check the log of the leader");
             case NO_LEADER ->
                 "A leader election usually resolves this within seconds. If it persists, check the logs of " + nodes
                         + " and the network between them. A recovered tiered partition also needs access to remote"

@@ -26,6 +26,7 @@ final class PartitionRule {
     private final ClusterLayout.Partition partition;
     private final List<ReplicaHealth> replicas = new ArrayList<>();
     private @Nullable Leader leader;
+    private boolean hasFullDisk;
 
     private record Leader(int node, Leadership state, boolean refusesProducers) {}
 
@@ -46,6 +47,7 @@ final class PartitionRule {
             NodeReport report = reports.get(node);
             NodeReport.Replica replica =
                     report == null ? null : report.replicas().get(id);
+            hasFullDisk |= report != null && report.isOnFullDisk(id);
             if (report == null) {
                 replicas.add(new ReplicaHealth(node, fenced.contains(node) ? DOWN : SILENT, votes, null, false));
             } else if (replica == null) {
@@ -54,7 +56,9 @@ final class PartitionRule {
                 replicas.add(new ReplicaHealth(
                         node, STOPPED, votes, replica.failure().get(), report.isOutOfSpace(replica)));
             } else {
-                replicas.add(new ReplicaHealth(node, WORKING, votes, null, false));
+                String failure =
+                        replica.leadership().flatMap(Leadership::writeFailure).orElse(null);
+                replicas.add(new ReplicaHealth(node, WORKING, votes, failure, false));
                 replica.leadership()
                         .ifPresent(state -> noteLeader(new Leader(node, state, replica.refusesProducers())));
             }
@@ -145,7 +149,11 @@ final class PartitionRule {
         if (leader.state().isStalled()) {
             return Cause.STALLED;
         }
-        return leader.refusesProducers() ? Cause.UPLOAD_BACKLOG : Cause.NONE;
+        if (leader.refusesProducers()) {
+            return Cause.UPLOAD_BACKLOG;
+        }
+        // A full disk has a finding of its own.
+        return leader.state().writeFailure().isPresent() && !hasFullDisk ? Cause.WRITES_FAIL : Cause.NONE;
     }
 
     /**

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The state of one replica.
  *
  * @param voter whether it counts for the majority; a replica that is new, far behind or on a replaced disk does not
- * @param failure why it has stopped; null when it has not
+ * @param failure why it has stopped, or why its writes keep failing; null otherwise
  * @param outOfSpace whether it has stopped for lack of disk space, so that its records are intact
  */
 public record ReplicaHealth(

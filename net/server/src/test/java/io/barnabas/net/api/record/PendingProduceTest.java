@@ -45,13 +45,13 @@ class PendingProduceTest {
     @Test
     void refusesWhatIsLateAndNothingElse() {
         CompletableFuture<Void> answered = pending.whenAnswered(timer);
-        quickAppend.end(DONE, null);
+        quickAppend.end(DONE);
 
         pass(29);
         assertThat(slow).isNotDone();
         assertThat(answered).isNotDone();
         pass(1);
-        slowAppend.end(DONE, null);
+        slowAppend.end(DONE);
 
         assertThat(answered).isCompleted();
         assertThat(quick).isCompletedWithValue(DONE);
@@ -79,16 +79,16 @@ class PendingProduceTest {
     void leavesNoTimerBehindWhenAllIsDone() {
         pending.whenAnswered(timer);
 
-        quickAppend.end(DONE, null);
-        slowAppend.end(DONE, null);
+        quickAppend.end(DONE);
+        slowAppend.end(DONE);
 
         assertThat(channel.runScheduledPendingTasks()).isEqualTo(-1);
     }
 
     @Test
     void startsNoTimerForWhatIsDoneAlready() {
-        quickAppend.end(DONE, null);
-        slowAppend.end(DONE, null);
+        quickAppend.end(DONE);
+        slowAppend.end(DONE);
 
         pending.whenAnswered(timer);
 

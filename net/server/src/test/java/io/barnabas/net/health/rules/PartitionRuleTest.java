@@ -8,6 +8,7 @@ import io.barnabas.seeds.Seeds;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -76,6 +77,15 @@ class PartitionRuleTest {
 
         scene.topic("t", 1).refusingProducers();
         assertThat(cause()).isEqualTo(Cause.UPLOAD_BACKLOG);
+    }
+
+    @Test
+    void aLeaderWhoseWritesKeepFailingIsOffline() {
+        scene.topic("t", 1).leads(1, new Leadership(1, Set.of(1), 1, false, Optional.of("no codec")));
+        assertThat(cause()).isEqualTo(Cause.WRITES_FAIL);
+        assertThat(PartitionFindings.unavailable(List.of(scene.health("t"))))
+                .extracting(Finding::advice)
+                .containsExactly("The last error on node 1: no codec");
     }
 
     @Test
