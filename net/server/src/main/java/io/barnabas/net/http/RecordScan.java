@@ -47,6 +47,8 @@ final class RecordScan {
     private final Finder headerName;
     private final Finder headerValue;
     private long scanned;
+    private long searchedBytes;
+    private long lastBatch = -1;
 
     /**
      * The records that a search looks for.
@@ -101,6 +103,11 @@ final class RecordScan {
         return scanned;
     }
 
+    /** The stored size of the batches that a filter has examined; 0 without a filter. */
+    long searchedBytes() {
+        return searchedBytes;
+    }
+
     /** Reads as {@link RecordSearch.Partition#read} does. The caller releases the turn when it has sent the records. */
     long read(long from, long below, LargeRecordsTurn turn, Predicate<Found<Map<String, Object>>> take)
             throws IOException {
@@ -134,6 +141,16 @@ final class RecordScan {
         Picker(LargeRecordsTurn turn, Predicate<Found<Map<String, Object>>> take) {
             this.turn = turn;
             this.take = take;
+        }
+
+        @Override
+        public boolean enter(BatchHeader batch, boolean hasRecords) {
+            if (batch.baseOffset() != lastBatch
+                    && (!wanted.text().isEmpty() || wanted.field().isPresent())) {
+                lastBatch = batch.baseOffset();
+                searchedBytes += batch.sizeInBytes();
+            }
+            return true;
         }
 
         @Override

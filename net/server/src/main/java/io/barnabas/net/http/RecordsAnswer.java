@@ -28,6 +28,7 @@ final class RecordsAnswer implements RecordSearch.Sink<Map<String, Object>>, Aut
     private static final long PROGRESS_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final OutputStream out;
+    private final Quota quota;
     private final List<RecordScan> scans;
     private final LargeRecordsTurn turn;
     /** The reasons why partitions cannot be read. */
@@ -35,14 +36,29 @@ final class RecordsAnswer implements RecordSearch.Sink<Map<String, Object>>, Aut
 
     private Map<Integer, String> toldUnread = Map.of();
     private long held;
+    private long searchedBytes;
     private long toldNs = System.nanoTime();
 
     /** Creates an answer that scans nothing, for lines that the caller has. */
     RecordsAnswer(OutputStream out) {
-        this(out, List.of(), Map.of(), new Semaphore(0));
+        this(out, _ -> {}, List.of(), Map.of(), new Semaphore(0));
     }
 
-    RecordsAnswer(OutputStream out, List<RecordScan> scans, Map<Integer, String> unread, Semaphore largeRecords) {
+    RecordsAnswer(UserQuotas.Meter out, List<RecordScan> scans, Map<Integer, String> unread, Semaphore largeRecords) {
+        this(out, out::payUpTo, scans, unread, largeRecords);
+    }
+
+    private interface Quota {
+        void payUpTo(long totalBytes) throws IOException;
+    }
+
+    private RecordsAnswer(
+            OutputStream out,
+            Quota quota,
+            List<RecordScan> scans,
+            Map<Integer, String> unread,
+            Semaphore largeRecords) {
+        this.quota = quota;
         this.turn = new LargeRecordsTurn(largeRecords);
         this.out = out;
         this.scans = scans;
@@ -79,12 +95,20 @@ final class RecordsAnswer implements RecordSearch.Sink<Map<String, Object>>, Aut
                 return from;
             }
             try {
-                return scan.read(from, below, turn, take);
+                return RecordsAnswer.this.read(scan, from, below, take);
             } catch (IOException e) {
                 unread.put(scan.partition(), e.getMessage());
                 return from;
             }
         }
+    }
+
+    private long read(RecordScan scan, long from, long below, Predicate<Found<Map<String, Object>>> take)
+            throws IOException {
+        long before = scan.searchedBytes();
+        long next = scan.read(from, below, turn, take);
+        searchedBytes += scan.searchedBytes() - before;
+        return next;
     }
 
     @Override
@@ -117,6 +141,7 @@ final class RecordsAnswer implements RecordSearch.Sink<Map<String, Object>>, Aut
     /** Reports progress now and then, which also shows whether the client still waits. */
     @Override
     public void progress() throws IOException {
+        quota.payUpTo(searchedBytes);
         if (System.nanoTime() - toldNs > PROGRESS_NS) {
             end();
         }
@@ -146,7 +171,7 @@ final class RecordsAnswer implements RecordSearch.Sink<Map<String, Object>>, Aut
                 List<Found<Map<String, Object>>> found = new ArrayList<>();
                 long[] bytes = {0};
                 try {
-                    long next = scan.read(from, Long.MAX_VALUE, turn, one -> {
+                    long next = read(scan, from, Long.MAX_VALUE, one -> {
                         found.add(one);
                         // Decoded records may be many times as large as those that were read.
                         bytes[0] += one.size();

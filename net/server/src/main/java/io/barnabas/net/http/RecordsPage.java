@@ -50,9 +50,12 @@ final class RecordsPage implements Page {
     private final Broker broker;
     private final AccessControl control;
     private final SchemaRegistry schemas;
+    private final UserQuotas quotas;
     private final Semaphore largeRecords;
 
-    RecordsPage(Broker broker, AccessControl control, SchemaRegistry schemas, Semaphore largeRecords) {
+    RecordsPage(
+            Broker broker, AccessControl control, SchemaRegistry schemas, UserQuotas quotas, Semaphore largeRecords) {
+        this.quotas = quotas;
         this.largeRecords = largeRecords;
         this.broker = broker;
         this.control = control;
@@ -92,7 +95,7 @@ final class RecordsPage implements Page {
         // The newest records are buffered until they are sorted.
         long limit = Math.clamp(visit.number("limit", 50), 1, from.equals(NEWEST) ? MOST : Long.MAX_VALUE);
         return new Reply.Stream("application/x-ndjson", out -> {
-            try (RecordsAnswer answer = new RecordsAnswer(out, scans, unread, largeRecords)) {
+            try (RecordsAnswer answer = new RecordsAnswer(quotas.new Meter(out, visit), scans, unread, largeRecords)) {
                 if (follow) {
                     answer.follow(limit);
                 } else if (from.equals(NEWEST)) {

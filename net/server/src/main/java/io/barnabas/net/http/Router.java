@@ -94,7 +94,7 @@ public final class Router implements Front {
                         Map.entry(ListenersPage.PATH, new ListenersPage(broker, logins)),
                         Map.entry(
                                 RecordsPage.PATH,
-                                quotas.counted(new RecordsPage(broker, control, schemas, largeRecords))),
+                                quotas.counted(new RecordsPage(broker, control, schemas, quotas, largeRecords))),
                         Map.entry(FindPage.PATH, new FindPage(broker, control, schemas)),
                         Map.entry(SchemaChangesPage.PATH, new SchemaChangesPage(schemas, control)),
                         Map.entry(StoragePage.PATH, new StoragePage(broker, control)),

@@ -24,7 +24,7 @@ final class UserQuotas {
         this.quotas = quotas;
     }
 
-    /** Returns a page whose POST bodies count as produced, and whose other responses count as consumed. */
+    /** Returns a page whose POST bodies count as produced, and whose other responses count as consumed. A stream needs a {@link Meter}. */
     Page counted(Page records) {
         return visit -> {
             if (visit.method().equals(HttpMethod.POST)) {
@@ -37,9 +37,7 @@ final class UserQuotas {
             if (reply instanceof Reply.Whole whole) {
                 use(visit, QuotaKey.CONSUMED, whole.body().length);
             }
-            return reply instanceof Reply.Stream(String type, Reply.Writer writer)
-                    ? new Reply.Stream(type, out -> writer.write(new Throttled(out, visit)))
-                    : reply;
+            return reply;
         };
     }
 
@@ -66,13 +64,28 @@ final class UserQuotas {
         return quotas.use(key, visit.principal(), null, (double) bytes);
     }
 
-    /** Sends a response at the rate of the user's quota. */
-    private final class Throttled extends FilterOutputStream {
-        private final PageRequest visit;
+    /** Sends a response at the rate of the user's quota. The user pays for what is sent or for what is searched, whichever is more. */
+    final class Meter extends FilterOutputStream {
 
-        Throttled(OutputStream out, PageRequest visit) {
+        private final PageRequest visit;
+        private long sent;
+        private long paid;
+
+        Meter(OutputStream out, PageRequest visit) {
             super(out);
             this.visit = visit;
+        }
+
+        /** Waits until the quota allows for the bytes that were sent or searched so far. */
+        void payUpTo(long totalBytes) throws IOException {
+            if (totalBytes > paid) {
+                long waitMs = use(visit, QuotaKey.CONSUMED, totalBytes - paid);
+                paid = totalBytes;
+                if (waitMs > 0) {
+                    out.flush();
+                    pause();
+                }
+            }
         }
 
         @Override
@@ -85,10 +98,8 @@ final class UserQuotas {
             for (int done = 0; done < length; done += SLICE_BYTES) {
                 int slice = Math.min(SLICE_BYTES, length - done);
                 out.write(bytes, from + done, slice);
-                if (use(visit, QuotaKey.CONSUMED, slice) > 0) {
-                    out.flush();
-                    pause();
-                }
+                sent += slice;
+                payUpTo(sent);
             }
         }
 

@@ -9,6 +9,7 @@ import io.barnabas.net.kafka.testing.ServedBroker;
 import io.barnabas.net.schema.SchemaRegistry;
 import io.barnabas.net.security.access.Access;
 import io.barnabas.net.security.access.AccessControl;
+import io.barnabas.net.security.quota.ClientQuotas;
 import io.barnabas.net.tls.ListenerTls;
 import io.barnabas.net.topic.PartitionReader;
 import io.netty.handler.codec.http.HttpMethod;
@@ -49,7 +50,8 @@ class TypedValuesTest {
         broker = new FakeBroker(directory);
         served = new ServedBroker(broker);
         broker.createTopic("orders", 2);
-        records = new RecordsPage(broker, control, new SchemaRegistry(broker), new Semaphore(1));
+        records = new RecordsPage(
+                broker, control, new SchemaRegistry(broker), new UserQuotas(ClientQuotas.NONE), new Semaphore(1));
     }
 
     @AfterEach
@@ -176,7 +178,15 @@ class TypedValuesTest {
                 "orders",
                 new ReadableSchemas(new SchemaRegistry(broker), Access.OPEN, false));
         Semaphore turns = new Semaphore(1);
-        RecordsAnswer answer = new RecordsAnswer(new ByteArrayOutputStream(), List.of(scan), Map.of(), turns);
+        RecordsAnswer answer = new RecordsAnswer(
+                new UserQuotas(ClientQuotas.NONE)
+                .new Meter(
+                        new ByteArrayOutputStream(),
+                        new PageRequest(
+                                HttpMethod.GET, "/", "/", Map.of(), "", new byte[0], "", new InetSocketAddress(0))),
+                List.of(scan),
+                Map.of(),
+                turns);
 
         assertThat(answer.partitions().getFirst().read(0, 1, _ -> true)).isEqualTo(1);
         answer.end();

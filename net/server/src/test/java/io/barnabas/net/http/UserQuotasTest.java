@@ -33,14 +33,23 @@ class UserQuotasTest {
 
     @Test
     void aStreamIsSentCompletelyAtTheRateOfTheQuota() throws Exception {
-        Page page = quotas.counted(_ -> new Reply.Stream("", out -> out.write(new byte[RATE * 3 / 2])));
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
         long startNs = System.nanoTime();
-        ((Reply.Stream) page.answer(request(HttpMethod.GET, "User:anna", 0)))
-                .writer()
-                .write(sent);
+        quotas.new Meter(sent, request(HttpMethod.GET, "User:anna", 0)).write(new byte[RATE * 3 / 2]);
         assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isGreaterThan(Duration.ofMillis(400));
         assertThat(sent.size()).isEqualTo(RATE * 3 / 2);
+    }
+
+    @Test
+    void aSearchPaysForWhatItReadsAndNotAgainForWhatItSends() throws Exception {
+        UserQuotas.Meter meter = quotas.new Meter(new ByteArrayOutputStream(), request(HttpMethod.GET, "User:anna", 0));
+        meter.payUpTo(RATE * 9 / 10);
+        meter.write(new byte[RATE * 9 / 10]);
+        assertThat(kafka.use(QuotaKey.CONSUMED, "User:anna", "app", 0)).isZero();
+
+        long startNs = System.nanoTime();
+        meter.payUpTo(RATE * 9 / 10 + RATE * 3 / 2);
+        assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isGreaterThan(Duration.ofMillis(400));
     }
 
     @Test
