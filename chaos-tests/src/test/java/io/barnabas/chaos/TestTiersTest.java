@@ -56,12 +56,12 @@ class TestTiersTest {
             "io.barnabas.chaos.manual.site.Site.machine(");
 
     /**
-     * The tests of the first tier that may do so. {@code DemoIT} kills a leader and reads every record back, {@code ReleaseDataTest}
+     * The tests of the first tier that may do so. {@code ReleaseDataTest}
      * opens the files of the first release, {@code PartitionReplicationTest} replicates without a node, and the starts
      * of {@code LocalClusterTest} fail at once.
      */
     private static final Set<String> END_TO_END =
-            Set.of("DemoIT", "ReleaseDataTest", "PartitionReplicationTest", "LocalClusterTest");
+            Set.of("ReleaseDataTest", "PartitionReplicationTest", "LocalClusterTest");
 
     private record Module(String name, boolean runsFailsafe, JavaClasses classes) {
 

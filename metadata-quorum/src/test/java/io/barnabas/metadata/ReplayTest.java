@@ -13,6 +13,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.seeds.Seeds;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One log, several replicas: whatever snapshots they were restored from, they reach the same image. */
@@ -21,8 +22,9 @@ class ReplayTest {
     private static final int COMMANDS = 400;
 
     @Test
+    @Tag("search")
     void replicasAgreeWhereverTheyRestart() throws Exception {
-        Seeds.run("replay", 12, random -> {
+        Seeds.run("replay", Seeds.bound(3, 12), random -> {
             RandomCommands draw = new RandomCommands(random);
             MetadataImage leader = MetadataImage.EMPTY;
             MetadataImage steady = MetadataImage.EMPTY;

@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demo, as a newcomer runs it. It checks its own claims and fails when one does not hold. */
+@Tag("cluster")
 class DemoIT {
 
     private static final Pattern SILENCE = Pattern.compile("longest pause seen by the tail: (\\d+) ms");

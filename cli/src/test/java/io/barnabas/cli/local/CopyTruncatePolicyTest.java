@@ -10,6 +10,7 @@ import java.io.FileOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -23,6 +24,7 @@ class CopyTruncatePolicyTest {
     private Path directory;
 
     @Test
+    @Tag("cluster")
     void keepsTheNodesLogShortAndInItsPlace() throws Exception {
         Path log = directory.resolve("node.log");
         LoggerContext context = new LoggerContext();

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExpiredCertificateTest {
 
     @Test
+    @Tag("cluster")
     void statusSaysThatTheCertificateHasExpired(@TempDir Path directory) throws IOException {
         Authority authority = Authority.create("test");
         Authority.Issued expired = authority.issue("node-1", List.of("127.0.0.1"), Duration.ofMinutes(-1));

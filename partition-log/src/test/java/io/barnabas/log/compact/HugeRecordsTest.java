@@ -22,6 +22,7 @@ import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,6 +114,7 @@ class HugeRecordsTest {
     }
 
     @Test
+    @Tag("cluster")
     void aLookupByTimeHoldsNothingEither() throws IOException {
         append(Batches.ofZeros(CompressionType.ZSTD, "a", HUGE));
         assertThat(Batches.allocatedBy(() -> {

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -230,6 +231,7 @@ class AppendIntakeTest {
 
     /** Sixty of these to twenty partitions once ended a node. */
     @Test
+    @Tag("cluster")
     void manyHugeBatchesAtOnceStayWithinTheirMemory() throws Exception {
         ByteBuffer zeros = Batches.ofZeros(CompressionType.ZSTD, "key", 50_000_000);
         LogConfig lz4 = AS_SENT.with(new LogConfig.Compression("lz4", -1, 1, 3));

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProducerLedgerTest {
@@ -242,8 +243,9 @@ class ProducerLedgerTest {
     }
 
     @Test
+    @Tag("search")
     void theStableOffsetIsThatOfTheWholeHistory() throws Exception {
-        Seeds.run("stable offset", 200, ProducerLedgerTest::compareStableOffset);
+        Seeds.run("stable offset", Seeds.bound(30, 200), ProducerLedgerTest::compareStableOffset);
     }
 
     private static void compareStableOffset(SplittableRandom random) {

@@ -16,6 +16,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Properties of exports and plans that hold for any file; {@code -Dseed=N} repeats a run. */
@@ -51,9 +52,10 @@ class RandomFilesTest {
     private SplittableRandom random;
 
     @Test
+    @Tag("search")
     void clustersConvergeOnFilesFromAnyState() {
         long first = Seeds.draw();
-        for (long seed = first; seed < first + Seeds.count(15); seed++) {
+        for (long seed = first; seed < first + Seeds.count(Seeds.bound(4, 15)); seed++) {
             random = new SplittableRandom(seed);
             try {
                 check(file(), file());

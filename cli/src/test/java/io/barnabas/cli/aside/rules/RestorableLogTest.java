@@ -9,6 +9,7 @@ import io.barnabas.net.client.RecordSource;
 import io.barnabas.net.client.SetAsideMessages.Answer;
 import io.barnabas.net.client.SetAsideMessages.Contents;
 import io.barnabas.net.client.SetAsideMessages.Part;
+import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,8 +127,9 @@ class RestorableLogTest {
     }
 
     @Test
+    @Tag("search")
     void resumesAnywhereWithEveryBatchThatOneFileHas() throws IOException {
-        for (int seed = 0; seed < 20; seed++) {
+        for (int seed = 0; seed < Seeds.bound(3, 20); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             int count = random.nextInt(1, 2_000);
             SortedSet<Long> intact = new TreeSet<>();

@@ -24,6 +24,7 @@ import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.apache.kafka.server.authorizer.internals.CidrUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules decide as Apache Kafka's own authorizer does. */
@@ -36,8 +37,9 @@ class AccessRulesTest {
     private static final List<String> USERS = List.of("anna", "ben", "carla");
 
     @Test
+    @Tag("search")
     void decideAsKafkaDoes() throws Exception {
-        Seeds.run("access rules", 400, random -> {
+        Seeds.run("access rules", Seeds.bound(80, 400), random -> {
             RandomAccessRules draw = new RandomAccessRules(random);
             List<AccessRule> given = draw.next(random.nextInt(12));
             AccessRules rules = AccessRules.NONE.with(given, List.of());

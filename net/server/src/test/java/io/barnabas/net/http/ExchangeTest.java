@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** HTTP as clients other than browsers speak it. */
@@ -120,6 +121,7 @@ class ExchangeTest {
     }
 
     @Test
+    @Tag("cluster")
     void aClientThatDoesNotReadADocumentLosesItsTurn() throws IOException, InterruptedException {
         Echo pages = new Echo();
         listener.show(pages);

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Requests and records whose fields have any type: they are refused, and never break the registry. */
@@ -71,11 +72,12 @@ class GarbageTest {
     private final SplittableRandom random = new SplittableRandom(seed);
 
     @Test
+    @Tag("search")
     void everyRequestIsAnsweredOrRefused() throws IOException {
         List<String> routes = new RegistryApi(new ParserCache(), () -> "")
                 .routes().stream().filter(route -> !route.endsWith("/schema")).toList();
         int written = 0;
-        for (int run = 0; run < 40; run++) {
+        for (int run = 0; run < Seeds.bound(10, 40); run++) {
             TestRegistry registry = new TestRegistry();
             for (int step = 0; step < 400; step++) {
                 String line = Pattern.compile("\\{\\w+}")
@@ -93,7 +95,7 @@ class GarbageTest {
             }
             written += registry.log.size();
         }
-        assertThat(written).isGreaterThan(1_000);
+        assertThat(written).isGreaterThan(Seeds.bound(200, 1_000));
     }
 
     private void append(TestRegistry registry) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The records of {@code _schemas}: their form, those of other registries, and compaction. */
@@ -146,11 +147,12 @@ class RegistryImageTest {
     }
 
     @Test
+    @Tag("search")
     void idsAreNeverGivenTwiceAndCompactionChangesNothing() throws IOException {
         long seed = Seeds.draw();
         SplittableRandom random = new SplittableRandom(seed);
         List<String> types = List.of("int", "long", "float", "double", "string", "boolean");
-        for (int run = 0; run < 30; run++) {
+        for (int run = 0; run < Seeds.bound(6, 30); run++) {
             TestRegistry current = new TestRegistry();
             Map<String, String> given = new HashMap<>();
             for (int step = 0; step < 100; step++) {

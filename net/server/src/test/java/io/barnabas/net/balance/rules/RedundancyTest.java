@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Failures during the moves of one partition, with the real rules of the balancer, the metadata and the partition's leader. */
@@ -91,9 +92,10 @@ class RedundancyTest {
     }
 
     @Test
+    @Tag("search")
     void onlyFailuresAndOperatorsLowerTheNumberOfInSyncReplicas() {
         long first = Seeds.draw();
-        for (long seed = first; seed < first + 300; seed++) {
+        for (long seed = first; seed < first + Seeds.bound(60, 300); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             int factor = random.nextInt(1, 5);
             create(List.of(1, 2, 3, 4).subList(0, random.nextInt(1, 5)));

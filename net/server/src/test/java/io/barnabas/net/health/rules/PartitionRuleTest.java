@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PartitionRuleTest {
@@ -173,9 +174,10 @@ class PartitionRuleTest {
     }
 
     @Test
+    @Tag("search")
     void onlineNeedsAConfirmedMajorityAndRecoveryIsAdvisedOnlyWhenNothingElseCanSaveRecords() {
         SplittableRandom random = new SplittableRandom(Seeds.draw());
-        for (int round = 0; round < 5_000; round++) {
+        for (int round = 0; round < Seeds.bound(1_000, 5_000); round++) {
             int count = 1 + random.nextInt(5);
             List<Fate> fates = random.ints(count, 0, 2 * Fate.values().length)
                     .mapToObj(i -> i < Fate.values().length ? Fate.values()[i] : Fate.WORKS)

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Leaders that ask real metadata for other members. */
@@ -86,6 +87,7 @@ class IsrChangeTest {
 
     /** Every way from up to four of five nodes to up to four others, with every leader. */
     @Test
+    @Tag("cluster")
     void everyMoveArrives() {
         List<Set<Integer>> sets = new ArrayList<>();
         for (int bits = 1; bits < 1 << NODES; bits++) {

@@ -22,6 +22,7 @@ import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.UnresolvableKeyException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -79,6 +80,7 @@ class IssuerKeysTest {
     }
 
     @Test
+    @Tag("cluster")
     void aNewKeyCountsAsSoonAsTheIssuerHasIt() throws Exception {
         published = List.of(key("old"));
         IssuerKeys keys = keys();

@@ -8,6 +8,7 @@ import io.barnabas.net.schema.format.ParsedSchema;
 import io.barnabas.net.schema.format.SchemaException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class JsonCompatibilityTest {
     }
 
     @Test
+    @Tag("cluster")
     void comparesAUnionOfManyEvents() throws Exception {
         assertThat(events(301).incompatibilities(events(300))).isEmpty();
         assertThat(events(300).incompatibilities(events(301)))

@@ -166,6 +166,7 @@ class JsonSchemaParserTest {
                 "((^{1000}){1000}){1000}b",
                 "^(?=a)(a|b)*c"
             })
+    @Tag("cluster")
     void stopsAPatternThatTakesTooLong(String pattern) throws Exception {
         ParsedSchema schema = parse("{'pattern':'" + pattern + "'}");
         assertThatThrownBy(() -> encode(schema, "'" + "a".repeat(200_000) + "'"))
@@ -209,6 +210,7 @@ class JsonSchemaParserTest {
     }
 
     @Test
+    @Tag("cluster")
     void boundsTheWorkOnSchemasWithManyPaths() throws Exception {
         String twice = "{'anyOf':[NEXT,NEXT]}";
         ParsedSchema integers = chain(60, twice, "{'type':'integer'}");

@@ -10,6 +10,7 @@ import io.barnabas.net.schema.format.SchemaException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,6 +114,7 @@ class ProtobufCompatibilityTest {
     }
 
     @Test
+    @Tag("cluster")
     void chainOfMessagesMayBeLongerThanTheStack() throws Exception {
         String chain = IntStream.range(0, 9000)
                 .mapToObj(i -> "message M" + i + " { M" + (i + 1) + " next = 1; }")

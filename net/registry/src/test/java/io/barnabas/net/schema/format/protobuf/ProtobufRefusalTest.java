@@ -147,6 +147,7 @@ class ProtobufRefusalTest {
     }
 
     @Test
+    @Tag("cluster")
     void pathsOfOptionsCannotMakeEndlessMessages() {
         String text = """
                 import "google/protobuf/descriptor.proto";
