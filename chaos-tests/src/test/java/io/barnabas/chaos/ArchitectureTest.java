@@ -130,10 +130,8 @@ class ArchitectureTest {
 
     private static final String MAY_ERASE = String.join("|", """
             AbortedTransactions CleanShutdown CleanedOffset DeferredFiles DirectSegmentFiles
-            EvictedProducers
-            ProducerFile
-            FileRoom FilterFile IndexStore JournalFiles LogDirectory LogFilters LogSalvage
-            PlaceScan ProducerSnapshot Replacement ReplicaCopy ReserveFile ScratchSegment Segment
+            EvictionFiles FileRoom FilterFile IndexStore JournalFiles LogDirectory LogFilters LogSalvage
+            PlaceScan ProducerFile ProducerSnapshot Replacement ReplicaCopy ReserveFile ScratchSegment Segment
             SegmentFile SegmentList SegmentRecovery SegmentSwap SwapRecovery TruncatedRecords
             """.strip().split("\\s+"));
 

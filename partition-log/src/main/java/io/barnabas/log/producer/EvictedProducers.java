@@ -1,11 +1,11 @@
 package io.barnabas.log.producer;
 
+import io.barnabas.log.producer.EvictionFiles.Stored;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.ProducerMerges;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.SegmentFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,8 +20,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,18 +28,19 @@ import org.slf4j.LoggerFactory;
  * The producer entries that a log has evicted from the heap, in files beside its segments.
  *
  * <p>An entry describes batches of the log, and the entries of a producer can be {@linkplain ProducerEntry#join joined} in any
- * order. So a surplus entry does no harm, as long as its batches are not truncated. A missing entry is noticed: evictions are
- * numbered from 1, a file is named after the numbers that it covers, and a snapshot has the last number that it needs.
+ * order. So a surplus entry does no harm, as long as its batches are not truncated.
  *
- * <p>Files are temporary until they are synced. For any thread; only {@link #add}, {@link #find} and {@link #mayHave} do not block.
+ * <p>For any thread; only {@link #add}, {@link #find} and {@link #mayHave} do not block.
  */
 public final class EvictedProducers implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EvictedProducers.class);
     private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final SegmentFiles files;
     private final Path directory;
+    /** Guarded by this object's monitor. */
+    private final EvictionFiles files;
+
     private final ProducerThreads threads;
     private final Log log;
     private final Queue<List<ProducerEntry>> unwritten = new ConcurrentLinkedQueue<>();
@@ -51,10 +50,6 @@ public final class EvictedProducers implements AutoCloseable {
     /** Held during a merge, and taken before this object's monitor. */
     private final Object merging = new Object();
 
-    /** In the order of their numbers. */
-    private final List<Stored> stored = new ArrayList<>();
-
-    private long lastNumber;
     private volatile boolean closed;
     private volatile long warnedNs = System.nanoTime() - WARNING_INTERVAL_NS;
     private @Nullable IOException failure;
@@ -72,8 +67,6 @@ public final class EvictedProducers implements AutoCloseable {
             BooleanSupplier mayKeepFiles,
             Consumer<IOException> failed) {}
 
-    private record Stored(long first, long last, boolean isDurable, ProducerFile summary) {}
-
     /** Receives entries. */
     public interface Sink {
         void accept(ProducerEntry entry) throws IOException;
@@ -83,52 +76,23 @@ public final class EvictedProducers implements AutoCloseable {
         T run() throws IOException;
     }
 
-    private EvictedProducers(SegmentFiles files, Path directory, ProducerThreads threads, Log log) {
+    private EvictedProducers(EvictionFiles files, Path directory, ProducerThreads threads, Log log) {
         this.files = files;
         this.directory = directory;
         this.threads = threads;
         this.log = log;
+        files.summaries().forEach(file -> cover(file.lowestId(), file.highestId()));
     }
 
     /** Opens the files of a log, and deletes those that are temporary, damaged or already merged. */
     public static EvictedProducers open(SegmentFiles files, Path directory, ProducerThreads threads, Log log)
             throws IOException {
-        EvictedProducers opened = new EvictedProducers(files, directory, threads, log);
-        opened.load();
-        return opened;
-    }
-
-    private synchronized void load() throws IOException {
-        List<Stored> found = new ArrayList<>();
-        for (Path path : files.list(directory)) {
-            Matcher name = ProducerFile.NAME.matcher(path.getFileName().toString());
-            if (name.matches() && name.group(3) != null) {
-                files.delete(path);
-            } else if (name.matches()) {
-                try (ProducerFile.Reader reader = new ProducerFile.Reader(files, path)) {
-                    found.add(new Stored(
-                            Long.parseLong(name.group(1)), Long.parseLong(name.group(2)), true, reader.summary()));
-                } catch (ProducerFile.DamagedException e) {
-                    LOG.warn("{}; it is deleted", e.getMessage());
-                    files.delete(path);
-                }
-            }
-        }
-        found.sort(Comparator.comparingLong(Stored::first).thenComparingLong(file -> -file.last()));
-        for (Stored file : found) {
-            if (file.last() <= lastNumber) {
-                files.delete(pathOf(file));
-            } else {
-                stored.add(file);
-                lastNumber = file.last();
-                cover(file.summary().lowestId(), file.summary().highestId());
-            }
-        }
+        return new EvictedProducers(new EvictionFiles(files, directory), directory, threads, log);
     }
 
     /** Keeps later evictions from taking the number of a file that a snapshot needs, and that may be missing. */
     public synchronized void reserve(long needed) {
-        lastNumber = Math.max(lastNumber, needed);
+        files.reserve(needed);
     }
 
     /** Whether {@link #find} may return an entry. */
@@ -169,17 +133,10 @@ public final class EvictedProducers implements AutoCloseable {
             List<ProducerEntry> sorted = unwritten.element().stream()
                     .sorted(Comparator.comparingLong(ProducerEntry::producerId))
                     .toList();
-            stored.add(create(lastNumber + 1, lastNumber + 1, ProducerFile.Source.of(sorted)));
-            lastNumber++;
+            files.add(ProducerFile.Source.of(sorted));
             unwritten.remove();
         }
         return true;
-    }
-
-    private Stored create(long first, long last, ProducerFile.Source entries) throws IOException {
-        try (FileChannel channel = files.open(pathOf(first, last, false))) {
-            return new Stored(first, last, false, ProducerFile.write(channel, entries));
-        }
     }
 
     /**
@@ -194,13 +151,7 @@ public final class EvictedProducers implements AutoCloseable {
                     .flatMap(List::stream)
                     .filter(entry -> entry.producerId() == producerId)
                     .forEach(found::add);
-            for (Stored file : stored) {
-                if (file.summary().mayHave(producerId)) {
-                    try (ProducerFile.Reader reader = new ProducerFile.Reader(files, pathOf(file))) {
-                        reader.find(producerId).ifPresent(found::add);
-                    }
-                }
-            }
+            found.addAll(files.find(producerId));
             return found.stream()
                     .filter(entry -> entry.seenMs() >= expiredBeforeMs)
                     .reduce(ProducerEntry::join);
@@ -212,9 +163,7 @@ public final class EvictedProducers implements AutoCloseable {
         locked(() -> {
             writeUnwritten();
             try (MergedEntries all = new MergedEntries(log.expiredBeforeMs().getAsLong())) {
-                for (Stored file : stored) {
-                    all.add(files, pathOf(file));
-                }
+                files.openAll(all);
                 for (ProducerEntry entry = all.next(); entry != null; entry = all.next()) {
                     sink.accept(entry);
                 }
@@ -227,36 +176,12 @@ public final class EvictedProducers implements AutoCloseable {
     public long sync() throws IOException {
         return locked(() -> {
             writeUnwritten();
-            if (!stored.stream().allMatch(Stored::isDurable)) {
-                for (int i = 0; i < stored.size(); i++) {
-                    stored.set(i, durable(stored.get(i)));
-                }
-                files.syncDirectory(directory);
-            }
-            if (!stored.isEmpty()) {
+            long last = files.sync();
+            if (!files.summaries().isEmpty()) {
                 mergeSoon();
             }
-            return lastNumber;
+            return last;
         });
-    }
-
-    private Stored durable(Stored file) throws IOException {
-        if (file.isDurable()) {
-            return file;
-        }
-        force(file);
-        return renamed(file);
-    }
-
-    private void force(Stored file) throws IOException {
-        try (FileChannel channel = files.openExisting(pathOf(file))) {
-            channel.force(true);
-        }
-    }
-
-    private Stored renamed(Stored file) throws IOException {
-        files.rename(pathOf(file), pathOf(file.first(), file.last(), true));
-        return new Stored(file.first(), file.last(), true, file.summary());
     }
 
     /**
@@ -267,61 +192,27 @@ public final class EvictedProducers implements AutoCloseable {
      */
     public boolean keepBelow(long endOffset, long needed) throws IOException {
         return locked(() -> {
-            delete(file -> file.summary().endOffset() > endOffset);
-            reserve(needed);
-            return gaps().stream().allMatch(gap -> gap.first() > needed);
+            writeUnwritten();
+            return files.keepBelow(endOffset, needed);
         });
     }
 
     /** Deletes all entries, for good. */
     public void clear() throws IOException {
         locked(() -> {
-            delete(file -> true);
-            lastNumber = 0;
+            writeUnwritten();
+            files.clear();
             return true;
         });
-    }
-
-    private void delete(Predicate<Stored> isWrong) throws IOException {
-        writeUnwritten();
-        for (Stored file : stored) {
-            if (isWrong.test(file)) {
-                files.delete(pathOf(file));
-            }
-        }
-        if (stored.removeIf(isWrong)) {
-            files.syncDirectory(directory);
-        }
-    }
-
-    private record Gap(long first, long last) {}
-
-    private List<Gap> gaps() {
-        List<Gap> gaps = new ArrayList<>();
-        long next = 1;
-        for (Stored file : stored) {
-            if (file.first() > next) {
-                gaps.add(new Gap(next, file.first() - 1));
-            }
-            next = file.last() + 1;
-        }
-        if (next <= lastNumber) {
-            gaps.add(new Gap(next, lastNumber));
-        }
-        return gaps;
     }
 
     /** Writes empty files in place of the deleted ones, once their entries have been restored from the log. */
     public void closeGaps() throws IOException {
         locked(() -> {
-            List<Gap> gaps = gaps();
-            if (!gaps.isEmpty() && log.mayKeepFiles().getAsBoolean()) {
+            if (files.hasGaps() && log.mayKeepFiles().getAsBoolean()) {
                 sync();
             }
-            for (Gap gap : gaps) {
-                stored.add(create(gap.first(), gap.last(), () -> null));
-            }
-            stored.sort(Comparator.comparingLong(Stored::first));
+            files.closeGaps();
             return true;
         });
     }
@@ -350,22 +241,9 @@ public final class EvictedProducers implements AutoCloseable {
                 if (inputs.isEmpty()) {
                     return false;
                 }
-                // The name of a single input may still be in use.
-                Path draft = pathOf(0, 0, false);
-                boolean isDurable = log.mayKeepFiles().getAsBoolean();
-                ProducerFile summary;
-                try (FileChannel channel = files.open(draft)) {
-                    summary = ProducerFile.write(channel, () -> closed ? null : entries.next());
-                    if (isDurable && !closed) {
-                        channel.force(true);
-                    }
-                } catch (IOException e) {
-                    files.delete(draft);
-                    throw e;
-                }
-                Stored merged =
-                        new Stored(inputs.getFirst().first(), inputs.getLast().last(), isDurable, summary);
-                return locked(() -> replace(inputs, draft, merged));
+                Stored merged = files.writeDraft(
+                        inputs, log.mayKeepFiles().getAsBoolean(), () -> closed ? null : entries.next());
+                return locked(() -> files.replace(inputs, merged));
             }
         }
     }
@@ -375,50 +253,15 @@ public final class EvictedProducers implements AutoCloseable {
         long highWatermark = log.highWatermark().getAsLong();
         long expiredBeforeMs = log.expiredBeforeMs().getAsLong();
         // A truncation deletes whole files, so uncommitted entries stay apart from the others.
-        List<ProducerMerges.File> committed = stored.stream()
-                .map(Stored::summary)
+        List<ProducerMerges.File> committed = files.summaries().stream()
                 .takeWhile(file -> file.endOffset() <= highWatermark)
                 .map(file -> new ProducerMerges.File(file.blocks(), file.seenMs() < expiredBeforeMs))
                 .toList();
-        List<Stored> inputs = ProducerMerges.next(committed)
-                // A merged file would hide that entries are missing.
-                .filter(range -> gaps().isEmpty())
-                .map(range -> List.copyOf(stored.subList(range.from(), range.to())))
-                .orElse(List.of());
-        for (Stored input : inputs) {
-            entries.add(files, pathOf(input));
-        }
-        return inputs;
-    }
-
-    private boolean replace(List<Stored> inputs, Path draft, Stored merged) throws IOException {
-        List<Stored> present = stored.stream()
-                .filter(file -> inputs.stream().anyMatch(input -> isSame(input, file)))
-                .toList();
-        if (present.size() < inputs.size()
-                || (!merged.isDurable() && present.stream().anyMatch(Stored::isDurable))) {
-            // The log was truncated meanwhile, or the feature level has risen.
-            files.delete(draft);
-            return false;
-        }
-        files.rename(draft, pathOf(merged));
-        if (merged.isDurable()) {
-            files.syncDirectory(directory);
-        }
-        stored.add(stored.indexOf(present.getFirst()), merged);
-        for (Stored input : present) {
-            stored.remove(stored.lastIndexOf(input));
-            if (!pathOf(input).equals(pathOf(merged))) {
-                files.delete(pathOf(input));
-            }
-        }
-        return true;
-    }
-
-    /** A sync renames a file and keeps its summary. After {@link #clear}, another file can have equal values. */
-    @SuppressWarnings("ReferenceEquality")
-    private static boolean isSame(Stored one, Stored other) {
-        return one.summary() == other.summary() && one.first() == other.first();
+        Optional<ProducerMerges.Range> range = ProducerMerges.next(committed);
+        // A merged file would hide that entries are missing.
+        return range.isEmpty() || files.hasGaps()
+                ? List.of()
+                : files.open(range.get().from(), range.get().to(), entries);
     }
 
     /** Runs work whose failure may lose entries. After one, nothing is answered or stored any more. */
@@ -449,7 +292,7 @@ public final class EvictedProducers implements AutoCloseable {
             failure = cause;
             if (cause instanceof ProducerFile.DamagedException damaged && !closed) {
                 try {
-                    files.delete(damaged.file());
+                    files.discard(damaged);
                     failure = new IOException(
                             cause.getMessage() + "; restart the node to restore it from the segments", cause);
                 } catch (IOException e) {
@@ -487,14 +330,6 @@ public final class EvictedProducers implements AutoCloseable {
             warnedNs = System.nanoTime();
             LOG.warn("the evicted producers in {} cannot be used now: {}", directory, DiskFault.reasonOf(cause));
         }
-    }
-
-    private Path pathOf(Stored file) {
-        return pathOf(file.first(), file.last(), file.isDurable());
-    }
-
-    private Path pathOf(long first, long last, boolean isDurable) {
-        return directory.resolve(first + "-" + last + ".producers" + (isDurable ? "" : ".tmp"));
     }
 
     /** Returns when no thread uses the files any more. The next {@link #open} deletes the temporary ones. */
