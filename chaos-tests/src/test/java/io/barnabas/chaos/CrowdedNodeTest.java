@@ -90,7 +90,7 @@ class CrowdedNodeTest {
                     .all()
                     .get();
         }
-        measure("warm-up", during(PHASE.dividedBy(2)));
+        measure("warm-up", during(PHASE.multipliedBy(2)));
         measure("empty node", during(PHASE));
     }
 
@@ -145,6 +145,16 @@ class CrowdedNodeTest {
             });
             measure("then with " + PRODUCERS_PER_SECOND + " more per second", goesOn);
             steady.get();
+
+            BooleanSupplier compares = during(PHASE);
+            Future<?> control = thread.submit(() -> {
+                while (compares.getAsBoolean()) {
+                    producers.runWithoutIds(PRODUCERS_AT_ONCE);
+                }
+                return null;
+            });
+            measure("the same writes at full speed, without producer ids", compares);
+            control.get();
         }
         long heapMb = restart(() -> await().ignoreException(NotLeaderOrFollowerException.class)
                 .until(

@@ -57,6 +57,16 @@ public final class ShortLivedProducers implements AutoCloseable {
         return ids;
     }
 
+    /** Sends the same writes as {@link #run}, but from producers that are not idempotent. */
+    public void runWithoutIds(int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            send(MemoryRecords.withRecords(Compression.NONE, record()));
+        }
+        for (int i = 0; i < count; i++) {
+            offsets();
+        }
+    }
+
     /** Sends a producer's request again, and returns the offset that each partition answers. */
     public List<Long> retry(long id) throws IOException {
         send(id);
@@ -64,8 +74,14 @@ public final class ShortLivedProducers implements AutoCloseable {
     }
 
     private void send(long id) throws IOException {
-        MemoryRecords batch = MemoryRecords.withIdempotentRecords(
-                Compression.NONE, id, (short) 0, 0, new SimpleRecord(System.currentTimeMillis(), new byte[10]));
+        send(MemoryRecords.withIdempotentRecords(Compression.NONE, id, (short) 0, 0, record()));
+    }
+
+    private static SimpleRecord record() {
+        return new SimpleRecord(System.currentTimeMillis(), new byte[10]);
+    }
+
+    private void send(MemoryRecords batch) throws IOException {
         var data = new ProduceRequestData.TopicProduceData().setName(topic);
         for (int partition = 0; partition < partitions; partition++) {
             data.partitionData()
