@@ -102,10 +102,11 @@ final class DeadLetters {
                     && partitions.stream().anyMatch(one -> consumer.position(one) < requireNonNull(ends.get(one)))) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
                     Letter letter = new Letter(record);
-                    wanted = wanted
-                            && (!letter.notes().isOf(group)
-                                    || requireNonNull(sent.get(letter.at())).contains(record.offset())
-                                    || reader.test(letter));
+                    SentHome home = requireNonNull(sent.get(letter.at()));
+                    if (wanted && letter.notes().isOf(group) && !home.contains(record.offset())) {
+                        home.reach(record.offset());
+                        wanted = reader.test(letter);
+                    }
                 }
             }
         }

@@ -131,11 +131,15 @@ final class DeadLetterQueue {
                             partition.getKey(), record.offset(), content(record), new LetterNotes(record.headers()));
                     boolean isNew =
                             letter.notes().isOf(group) && !partition.getValue().contains(record.offset());
-                    if (isNew && !wanted.test(letter)) {
-                        return;
+                    if (isNew) {
+                        partition.getValue().reach(record.offset());
+                        if (!wanted.test(letter)) {
+                            return;
+                        }
                     }
                 }
                 if (chunk.isTooLarge()) {
+                    partition.getValue().reach(chunk.next());
                     tooLarge += partition.getValue().contains(chunk.next()) ? 0 : 1;
                 } else if (chunk.next() == next) {
                     isBehindTransaction = true;

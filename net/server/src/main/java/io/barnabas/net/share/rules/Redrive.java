@@ -59,8 +59,12 @@ public final class Redrive<X extends Exception> {
         void commit() throws X;
     }
 
-    /** A record to write, with the partition and offset of its dead letter. */
-    public record Letter(int partition, long offset, TopicPartition destination, SimpleRecord record) {}
+    /**
+     * A record to write, with the partition and offset of its dead letter.
+     *
+     * @param from the offset from which on no other letter of the group precedes it unsent
+     */
+    public record Letter(int partition, long from, long offset, TopicPartition destination, SimpleRecord record) {}
 
     /**
      * The numbers of dead letters by outcome.
@@ -124,7 +128,7 @@ public final class Redrive<X extends Exception> {
         if (batchBytes + size > BATCH_BYTES || batch.size() == BATCH_RECORDS) {
             flush();
         }
-        batch.add(new Letter(partition, offset, notes.source(), copy));
+        batch.add(new Letter(partition, cluster.progress(partition).firstWith(offset), offset, notes.source(), copy));
         batchBytes += size;
     }
 
@@ -186,7 +190,7 @@ public final class Redrive<X extends Exception> {
     private void redrive(List<Letter> letters) throws X {
         if (isTrackable(letters)) {
             for (Letter letter : dryRun ? letters : write(letters)) {
-                cluster.progress(letter.partition()).add(letter.offset());
+                cluster.progress(letter.partition()).add(letter.from(), letter.offset());
                 topics.merge(letter.destination().topic(), 1, Integer::sum);
             }
             if (!dryRun) {
@@ -220,11 +224,7 @@ public final class Redrive<X extends Exception> {
     }
 
     private boolean isTrackable(List<Letter> letters) {
-        return letters.stream()
-                .collect(Collectors.groupingBy(
-                        Letter::partition, Collectors.mapping(Letter::offset, Collectors.toList())))
-                .entrySet()
-                .stream()
-                .allMatch(offsets -> cluster.progress(offsets.getKey()).hasRoomForAnyOf(offsets.getValue()));
+        return letters.stream().collect(Collectors.groupingBy(Letter::partition)).entrySet().stream()
+                .allMatch(some -> cluster.progress(some.getKey()).hasRoomForAnyOf(some.getValue()));
     }
 }

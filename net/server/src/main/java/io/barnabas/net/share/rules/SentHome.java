@@ -2,6 +2,7 @@ package io.barnabas.net.share.rules;
 
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -19,6 +20,11 @@ public final class SentHome {
     /** Last offsets by first ones, of ranges that touch neither each other nor the position. */
     private final TreeMap<Long, Long> ranges = new TreeMap<>();
 
+    /** The offset last passed to {@link #reach}, and the one after the offset before. They are not stored. */
+    private long reached = -1;
+
+    private long reachedFrom;
+
     /**
      * Restores the state.
      *
@@ -35,17 +41,32 @@ public final class SentHome {
         }
     }
 
+    /**
+     * Notes the next record that may be an unsent letter. A reader must call it for all of them, in order. The offsets between
+     * them, of other groups' letters and of deleted ones, are then marked along with the next letter, and leave no gap.
+     */
+    public void reach(long offset) {
+        reachedFrom = reached + 1;
+        reached = offset;
+    }
+
+    /** Returns the first offset that is marked along with a letter. */
+    long firstWith(long offset) {
+        return offset == reached ? reachedFrom : offset;
+    }
+
     /** Whether {@link #text} stays short enough, whichever of some letters are added. */
-    boolean hasRoomForAnyOf(List<Long> offsets) {
-        if (offsets.size() == 1) {
+    boolean hasRoomForAnyOf(List<Redrive.Letter> letters) {
+        if (letters.size() == 1) {
             SentHome after = new SentHome(position, "");
             after.ranges.putAll(ranges);
-            after.add(offsets.getFirst());
+            after.add(letters.getFirst().from(), letters.getFirst().offset());
             return after.text().isPresent();
         }
-        // A letter adds at most its offset and a separator.
-        int growth = offsets.stream()
-                .mapToInt(offset -> offset.toString().length() + 1)
+        // A letter adds at most its offset and a separator, for each end of its range.
+        int growth = letters.stream()
+                .mapToInt(letter -> (letter.from() < letter.offset() ? 2 : 1)
+                        * (Long.toString(letter.offset()).length() + 1))
                 .sum();
         return text().filter(text -> text.length() + growth <= MAX_TEXT).isPresent();
     }
@@ -55,23 +76,18 @@ public final class SentHome {
         return offset < position || range != null && range.getValue() >= offset;
     }
 
-    /** Marks the letter at an offset as sent back. */
-    public void add(long offset) {
-        if (contains(offset)) {
+    /** Marks a range of offsets as sent back, with both ends. */
+    void add(long from, long offset) {
+        if (offset < position) {
             return;
         }
-        long first = offset;
-        long last = offset;
-        Map.Entry<Long, Long> before = ranges.floorEntry(offset);
-        if (before != null && before.getValue() == offset - 1) {
-            first = before.getKey();
-        }
-        Long after = ranges.remove(offset + 1);
-        if (after != null) {
-            last = after;
-        }
-        if (first == position) {
-            ranges.remove(first);
+        Map.Entry<Long, Long> before = ranges.floorEntry(from);
+        long first = before != null && before.getValue() >= from - 1 ? before.getKey() : from;
+        NavigableMap<Long, Long> joined = ranges.subMap(first, true, offset + 1, true);
+        long last =
+                joined.isEmpty() ? offset : Math.max(offset, joined.lastEntry().getValue());
+        joined.clear();
+        if (first <= position) {
             position = last + 1;
         } else {
             ranges.put(first, last);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -20,11 +21,11 @@ class RedriveBatchesTest {
     private static final int REJECTED_BYTES = 7;
 
     private final List<Integer> batches = new ArrayList<>();
-    private final SentHome progress = new SentHome(0, "");
+    private SentHome progress = new SentHome(0, "");
     private final List<Long> written = new ArrayList<>();
     private int committed = -1;
 
-    private final Redrive<IllegalStateException> redrive = new Redrive<>(new FakeCluster(), false);
+    private Redrive<IllegalStateException> redrive = new Redrive<>(new FakeCluster(), false);
 
     private final class FakeCluster implements Redrive.Cluster<IllegalStateException> {
         @Override
@@ -72,6 +73,7 @@ class RedriveBatchesTest {
     private void add(long offset, TopicPartition source, int bytes) {
         Header[] notes = LetterNotes.add(List.of(), source, 0, "billing", new GivenUp(0, 0, 1, GivenUp.Reason.REJECTED))
                 .toArray(Header[]::new);
+        progress.reach(offset);
         redrive.add(0, offset, new SimpleRecord(0, null, new byte[bytes], notes));
     }
 
@@ -100,5 +102,26 @@ class RedriveBatchesTest {
                 .doesNotHaveDuplicates()
                 .hasSize(committed)
                 .allMatch(progress::contains);
+
+        // The next run, after the cause is fixed, writes exactly the letters that were left.
+        progress = new SentHome(progress.position(), progress.text().orElseThrow());
+        redrive = new Redrive<>(new FakeCluster(), false);
+        LongStream.range(0, 3_000).filter(offset -> !progress.contains(offset)).forEach(offset -> add(offset, OWN, 1));
+        assertThat(redrive.finish().problems()).isEmpty();
+        assertThat(written).hasSize(3_000).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void lettersOfOtherGroupsAndDeletedOnesLeaveNoGapsButSkippedOnesDo() {
+        for (int offset = 1_000; offset < 7_000; offset += 2) {
+            if (offset == 6_000) {
+                progress.reach(offset);
+            } else {
+                add(offset, OWN, 1);
+            }
+        }
+        assertThat(redrive.finish().problems()).isEmpty();
+        assertThat(progress.position()).isEqualTo(5_999);
+        assertThat(progress.text()).contains("6001-6998");
     }
 }
