@@ -78,6 +78,8 @@ public final class FeatureLevels {
         FRACTIONAL_DELAYS(9, "delays with fractions of a millisecond"),
         /** A schedule topic may have several open intents for a partition. Earlier releases would see only the first. */
         QUEUED_INTENTS(9, "faster delivery of records that are scheduled in transactions"),
+        /** The stored delivery counts of share groups mark rejected records that wait for their dead letters. */
+        REJECTED_RECORDS(9, "dead letters of rejected records that are retried after a change of leader"),
         /** Recovery epochs have ancestors, and the metadata has commands that begin a new history. */
         HISTORIES(9, "precautions after a recovery, a failover or a restore");
 

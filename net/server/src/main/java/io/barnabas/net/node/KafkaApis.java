@@ -143,6 +143,7 @@ public final class KafkaApis {
                 new Balancer(broker),
                 new LinkService(broker),
                 WaitingRecordsHandler.Source.NONE,
+                new ShareSessions(broker),
                 logins);
     }
 
@@ -155,6 +156,7 @@ public final class KafkaApis {
             Balancer balancer,
             LinkService linkService,
             WaitingRecordsHandler.Source waiting,
+            ShareSessions shares,
             Executor logins) {
         LinkRequests links = new LinkRequests(broker, linkService);
         BalanceRequests balancing = new BalanceRequests(broker, balancer);
@@ -341,7 +343,7 @@ public final class KafkaApis {
                         finds.before(new WaitingRecordsHandler(broker, waiting))),
                 api(ApiKeys.UPDATE_FEATURES, 0, 2, Gate.cluster(Operation.ALTER), new UpdateFeaturesHandler(broker))));
         served.addAll(ofSecurity(broker));
-        served.addAll(ofShareGroups(broker));
+        served.addAll(ofShareGroups(broker, shares));
         served.add(api(
                 ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, 0, 0, Gate.open(), new GetTelemetrySubscriptionsHandler(broker)));
         served.add(api(ApiKeys.PUSH_TELEMETRY, 0, 0, Gate.open(), new PushTelemetryHandler(broker)));
@@ -393,8 +395,7 @@ public final class KafkaApis {
     }
 
     /** The APIs of share groups (KIP-932). */
-    private static List<Api<?, ?>> ofShareGroups(Broker broker) {
-        ShareSessions sessions = new ShareSessions(broker);
+    private static List<Api<?, ?>> ofShareGroups(Broker broker, ShareSessions sessions) {
         return List.of(
                 api(
                         ApiKeys.SHARE_FETCH,

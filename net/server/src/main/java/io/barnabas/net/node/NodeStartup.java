@@ -31,6 +31,8 @@ import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.raft.ReplicaLinks;
 import io.barnabas.net.schema.SchemaRegistry;
 import io.barnabas.net.security.access.AccessControl;
+import io.barnabas.net.share.LetterSearch;
+import io.barnabas.net.share.ShareSessions;
 import io.barnabas.net.transaction.LedPartitions;
 import io.barnabas.net.transaction.PeerRpcServer;
 import java.io.IOException;
@@ -135,6 +137,7 @@ final class NodeStartup {
         Schedulers schedulers = new Schedulers(broker, config.metadataDir().resolve("schedules"));
         FinalBackups finalBackups = new FinalBackups(broker, context.storage());
         stopSteps.add("the backups of deleted topics", finalBackups::close);
+        ShareSessions shares = new ShareSessions(broker);
         List<KafkaListener> listeners = clients.listeners(
                 links,
                 broker,
@@ -146,6 +149,7 @@ final class NodeStartup {
                         balancer,
                         linkService,
                         schedulers::list,
+                        shares,
                         logins),
                 access,
                 answers,
@@ -199,6 +203,7 @@ final class NodeStartup {
         linkService.start();
         stopSteps.add("the schedulers", schedulers::close);
         schedulers.start();
+        stopSteps.add("the search for dead letters", new LetterSearch(broker, shares)::close);
         stopSteps.add("the backups", MetadataBackups.start(broker, context.storage())::close);
         site.open(pages);
         if (config.http().registry().isPresent()) {

@@ -23,6 +23,8 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes records that a share group has given up to the group's dead letter topic (KIP-1191), with headers that name the
@@ -30,6 +32,7 @@ import org.apache.kafka.common.config.TopicConfig;
  */
 final class DeadLetters {
 
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
     private static final int MAX_RECORDS = 500;
 
     private final Broker broker;
@@ -101,6 +104,15 @@ final class DeadLetters {
                                     place.partition() % topic.partitions().size(),
                                     batch.build())
                             .join();
+                    if (copies && letters.withoutContent() > 0) {
+                        LOG.warn(
+                                "{}: {} of the dead letters for offsets {} to {} in {} have no content, because retention or compaction deleted the records first",
+                                place,
+                                letters.withoutContent(),
+                                first,
+                                first + batch.count() - 1,
+                                topic.name());
+                    }
                     return new Result.Written(
                             new GivenUp(first, first + batch.count() - 1, given.deliveries(), given.reason()));
                 } catch (CompletionException e) {

@@ -22,6 +22,7 @@ final class LetterBatch implements RecordReader.Visitor {
     private final GivenUp given;
     private int room;
     private long lacking;
+    private int copied;
 
     /** @param room the memory for the copied records */
     LetterBatch(OutgoingBatch batch, String group, TopicPartition source, GivenUp given, int room) {
@@ -37,6 +38,11 @@ final class LetterBatch implements RecordReader.Visitor {
         return lacking;
     }
 
+    /** The number of letters that only name their records. */
+    int withoutContent() {
+        return batch.count() - copied;
+    }
+
     @Override
     public boolean accept(RecordStream record) throws UnreadableRecordsException {
         // Compaction or retention has removed the records in between.
@@ -49,7 +55,9 @@ final class LetterBatch implements RecordReader.Visitor {
             return false;
         }
         room -= record.length() + original.get().headers().size() * StoredRecord.HEADER_BYTES;
-        return add(original);
+        boolean fits = add(original);
+        copied += fits ? 1 : 0;
+        return fits;
     }
 
     /** Adds letters that only name their records, up to an offset; returns false when the batch is full before. */

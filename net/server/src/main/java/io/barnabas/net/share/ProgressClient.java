@@ -1,5 +1,6 @@
 package io.barnabas.net.share;
 
+import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.share.rules.ShareLedger;
@@ -78,8 +79,9 @@ final class ProgressClient {
         for (var batch : result.stateBatches()) {
             known.add(new ShareLedger.KnownRun(
                     batch.lastOffset() - batch.firstOffset() + 1,
-                    batch.deliveryCount(),
-                    batch.deliveryState() != ShareStates.AVAILABLE));
+                    ShareStates.deliveries(batch),
+                    batch.deliveryState() != ShareStates.AVAILABLE,
+                    batch.deliveryCount() >= ShareStates.REJECTED));
         }
         return new Taken(Errors.forCode(result.errorCode()), result.stateEpoch(), result.startOffset(), known);
     }
@@ -100,12 +102,13 @@ final class ProgressClient {
         List<WriteShareGroupStateRequestData.StateBatch> batches = new ArrayList<>();
         long first = startOffset;
         int complete = 0;
+        int rejected = broker.quorum().image().has(Feature.REJECTED_RECORDS) ? ShareStates.REJECTED : 0;
         for (ShareLedger.KnownRun run : known) {
             batches.add(new WriteShareGroupStateRequestData.StateBatch()
                     .setFirstOffset(first)
                     .setLastOffset(first + run.length() - 1)
                     .setDeliveryState(run.done() ? ShareStates.ACKNOWLEDGED : ShareStates.AVAILABLE)
-                    .setDeliveryCount((short) run.deliveries()));
+                    .setDeliveryCount((short) (run.deliveries() + (run.rejected() ? rejected : 0))));
             first += run.length();
             complete += run.done() ? (int) run.length() : 0;
         }

@@ -31,6 +31,10 @@ public final class ShareSessions {
         this.partitions = new SharedPartitions(broker);
     }
 
+    SharedPartitions partitions() {
+        return partitions;
+    }
+
     /** The result of checking a request's epoch against its session. */
     public sealed interface Turn {
         /** The request is the session's next one. */

@@ -24,7 +24,18 @@ public final class ShareStates {
     /** The tag of the field with the member's id; clients that do not know the tag skip the field. */
     private static final int MEMBER = 10_000;
 
+    /**
+     * Is added to the stored delivery count of rejected records that wait for their dead letters. The sum is above every delivery
+     * limit, so a count at the limit or above always means that the records are not delivered again.
+     */
+    static final int REJECTED = 1_000;
+
     private ShareStates() {}
+
+    /** Returns how often the records were delivered. */
+    static int deliveries(StateBatch batch) {
+        return batch.deliveryCount() % REJECTED;
+    }
 
     /** Returns delivered, unfinished records as a state batch, for the pages and tools that show a group's progress. */
     public static StateBatch of(ShareLedger.UnderWay records) {
@@ -50,6 +61,6 @@ public final class ShareStates {
                 .filter(field -> field.tag() == MEMBER)
                 .map(field -> new String(field.data(), StandardCharsets.UTF_8))
                 .findFirst();
-        return new ShareLedger.UnderWay(batch.firstOffset(), batch.lastOffset(), batch.deliveryCount(), member);
+        return new ShareLedger.UnderWay(batch.firstOffset(), batch.lastOffset(), deliveries(batch), member);
     }
 }

@@ -6,16 +6,12 @@ import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.PartitionReplica.Registration;
 import io.barnabas.log.ReadOutcome;
 import io.barnabas.log.rules.BatchHeader;
-import io.barnabas.net.Causes;
-import io.barnabas.net.client.DeadLetterCondition;
 import io.barnabas.net.config.GroupConfigs;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.SliceRecords;
 import io.barnabas.net.share.rules.Acknowledgement;
-import io.barnabas.net.share.rules.GivenUp;
 import io.barnabas.net.share.rules.ShareLedger;
 import io.barnabas.net.share.rules.ShareLedger.Demand;
-import io.barnabas.net.share.rules.UnwrittenLetters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -27,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -36,7 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A share group's state in one partition, on the partition's leader, for as long as any member reads the partition here.
+ * A share group's state in one partition, on the partition's leader, for as long as any member reads the partition here, or
+ * dead letters are unwritten.
  *
  * <pre>
  *   opening --read, or begun--> open --fenced, or not written in time--> closed
@@ -56,7 +52,7 @@ public final class SharedPartition {
 
     private final Broker broker;
     private final ProgressClient progress;
-    private final DeadLetters deadLetters;
+    private final LetterQueue letters;
     private final SharePlace place;
     private final PartitionReplica replica;
     private final ShareReader reader;
@@ -89,12 +85,6 @@ public final class SharedPartition {
     private long recordBytes = 1 << 10;
 
     private boolean writing;
-    private boolean burying;
-    /** Whether another attempt at the dead letters is scheduled. */
-    private boolean retrying;
-
-    private final UnwrittenLetters letters = new UnwrittenLetters();
-    private Optional<DeadLetterCondition> reported = Optional.empty();
 
     /** Acknowledgements to answer when the ledger's present state is written. */
     private List<CompletableFuture<Errors>> unwritten = new ArrayList<>();
@@ -111,7 +101,7 @@ public final class SharedPartition {
             Consumer<SharedPartition> closing) {
         this.broker = broker;
         this.progress = progress;
-        this.deadLetters = deadLetters;
+        this.letters = new LetterQueue(broker, deadLetters, place, replica, this::change);
         this.place = place;
         this.replica = replica;
         this.reader = new ShareReader(replica, this::passOn);
@@ -131,7 +121,7 @@ public final class SharedPartition {
         return ShareSettings.of(broker, place.group());
     }
 
-    private static long nowMs() {
+    static long nowMs() {
         return System.nanoTime() / 1_000_000;
     }
 
@@ -144,6 +134,11 @@ public final class SharedPartition {
                 .thenCompose(taken -> {
                     if (taken.error() != Errors.NONE) {
                         close(taken.error());
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    if (taken.startOffset() < 0 && !hasMembers()) {
+                        // The group's offsets were deleted after the search for unwritten dead letters had read them.
+                        close(Errors.SHARE_SESSION_NOT_FOUND);
                         return CompletableFuture.completedFuture(null);
                     }
                     return taken.startOffset() >= 0
@@ -204,6 +199,7 @@ public final class SharedPartition {
             save(new CompletableFuture<>());
         }
         wakeAll();
+        closeIfUnused();
     }
 
     /** Adds a member that reads here; returns false when the partition is closed. */
@@ -221,8 +217,12 @@ public final class SharedPartition {
         closeIfUnused();
     }
 
+    private synchronized boolean hasMembers() {
+        return !members.isEmpty();
+    }
+
     private void closeIfUnused() {
-        if (members.isEmpty() && !writing && !burying && !retrying) {
+        if (members.isEmpty() && !writing && !letters.isBusy()) {
             close(Errors.SHARE_SESSION_NOT_FOUND);
         }
     }
@@ -404,7 +404,7 @@ public final class SharedPartition {
     }
 
     private void save(CompletableFuture<Errors> answer) {
-        writeDeadLetters();
+        letters.advance(ledger.orElseThrow());
         if (unwritten.isEmpty()) {
             unwrittenSinceNs = System.nanoTime();
         }
@@ -414,88 +414,12 @@ public final class SharedPartition {
         }
     }
 
-    /**
-     * Writes given-up records to the dead letter topic. They count as done only once they are written there, for the next
-     * leader too.
-     */
-    private void writeDeadLetters() {
-        ShareLedger open = ledger.orElseThrow();
-        ShareSettings settings = settings();
-        if (settings.deadLetters().isEmpty()) {
-            open.givenUp().forEach(open::told);
-        }
-        String topic = settings.deadLetters().orElse("");
-        List<GivenUp> given = open.givenUp();
-        int dropped = letters.retain(given);
-        if (dropped > 0) {
-            LOG.warn(
-                    "{}: {} refused records get no dead letter, because they were deleted or the group no longer has a dead letter topic",
-                    place,
-                    dropped);
-        }
-        report(letters.obstacle(given)
-                .map(first -> new DeadLetterCondition(
-                        place.group(),
-                        replica.topic(),
-                        place.partition(),
-                        first.offset(),
-                        first.records(),
-                        topic,
-                        first.reason())));
-        if (burying || given.isEmpty()) {
-            return;
-        }
-        Optional<GivenUp> next = letters.next(given, nowMs());
-        if (next.isPresent()) {
-            burying = true;
-            deadLetters
-                    .write(place, replica, next.get(), topic, settings.copies())
-                    .whenCompleteAsync(this::buried);
-        } else if (!retrying) {
-            retrying = true;
-            CompletableFuture.delayedExecutor(UnwrittenLetters.RETRY_MS, TimeUnit.MILLISECONDS)
-                    .execute(this::retry);
-        }
-    }
-
-    private synchronized void buried(DeadLetters.Result result, Throwable error) {
-        burying = false;
-        if (closed != Errors.NONE) {
-            return;
-        }
-        if (result instanceof DeadLetters.Result.Written(GivenUp records)) {
-            letters.written(records);
-            ledger.orElseThrow().told(records);
+    /** Applies a step of the dead letters. Saving the state closes the partition if another leader has taken over. */
+    private synchronized void change(Runnable step) {
+        if (closed == Errors.NONE) {
+            step.run();
             save(new CompletableFuture<>());
             passOn();
-            return;
-        }
-        if (result instanceof DeadLetters.Result.Refused(long offset, String reason)) {
-            LOG.warn(
-                    "{}: the dead letter of offset {} is refused, and is tried again later: {}", place, offset, reason);
-            letters.refused(offset, reason);
-        } else {
-            LOG.warn("dead letters of {} cannot be written; retrying in 5 s: {}", place, Causes.message(error));
-            letters.failed(Causes.message(error), nowMs());
-        }
-        writeDeadLetters();
-        closeIfUnused();
-    }
-
-    /** Also saves the state, which closes the partition if another leader has taken over. */
-    private synchronized void retry() {
-        retrying = false;
-        if (closed == Errors.NONE) {
-            letters.reconsider(deadLetters.settingsOf(settings()), nowMs());
-            save(new CompletableFuture<>());
-        }
-    }
-
-    private void report(Optional<DeadLetterCondition> condition) {
-        if (!condition.equals(reported)) {
-            condition.ifPresent(broker.deadLetters()::add);
-            reported.ifPresent(broker.deadLetters()::remove);
-            reported = condition;
         }
     }
 
@@ -546,7 +470,7 @@ public final class SharedPartition {
             unwritten = new ArrayList<>();
             growth.ifPresent(Registration::close);
             reader.close();
-            report(Optional.empty());
+            letters.close();
             wakeAll();
         }
         LOG.debug("{} is closed: {}", place, why);

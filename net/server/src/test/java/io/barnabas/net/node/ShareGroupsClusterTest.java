@@ -268,6 +268,10 @@ class ShareGroupsClusterTest {
             assertThat(letters).containsExactlyInAnyOrderElementsOf(expected.subList(1, 602));
             assertThat(lag("readers", "scans")).isEqualTo(1);
 
+            // The next leader retries without a member.
+            nodes.stopAll();
+            nodes.startAll();
+
             admin.incrementalAlterConfigs(Map.of(
                             new ConfigResource(ConfigResource.Type.TOPIC, "dlq.scans"),
                             List.of(new AlterConfigOp(

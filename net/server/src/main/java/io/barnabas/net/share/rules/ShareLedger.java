@@ -44,9 +44,9 @@ public final class ShareLedger {
         this.startOffset = startOffset;
         this.endOffset = startOffset;
         for (KnownRun run : known) {
-            append(
-                    endOffset + run.length() - 1,
-                    run.done() ? new Done(run.deliveries()) : back(run.deliveries(), 0, limits));
+            Delivery unfinished =
+                    run.rejected() ? new Leaving(run.deliveries(), Reason.REJECTED) : back(run.deliveries(), 0, limits);
+            append(endOffset + run.length() - 1, run.done() ? new Done(run.deliveries()) : unfinished);
         }
         settle();
     }
@@ -55,7 +55,10 @@ public final class ShareLedger {
     public List<KnownRun> known() {
         List<KnownRun> known = new ArrayList<>(runs.size());
         runs.forEach((first, run) -> known.add(new KnownRun(
-                run.lastOffset() - first + 1, run.delivery().deliveries(), run.delivery() instanceof Done)));
+                run.lastOffset() - first + 1,
+                run.delivery().deliveries(),
+                run.delivery() instanceof Done,
+                run.delivery() instanceof Leaving leaving && leaving.reason() == Reason.REJECTED)));
         return known;
     }
 
@@ -232,7 +235,12 @@ public final class ShareLedger {
             }
         }
         for (Acknowledgement one : said) {
-            change(one.firstOffset(), one.lastOffset(), delivery -> after(delivery, one.kind(), limits, nowMs));
+            if (one.lastOffset() >= goneBelow) {
+                change(
+                        Math.max(goneBelow, one.firstOffset()),
+                        one.lastOffset(),
+                        delivery -> after(delivery, one.kind(), limits, nowMs));
+            }
         }
         settle();
         return Optional.empty();
@@ -322,14 +330,20 @@ public final class ShareLedger {
         settle();
     }
 
-    /** Moves the start offset up to the log start offset. A member that still holds deleted records may acknowledge them. */
+    /**
+     * Finishes the records below the log start offset, except given-up ones, which still get their dead letters. A member that
+     * holds deleted records may acknowledge them.
+     */
     public void trim(long logStartOffset) {
         goneBelow = Math.max(goneBelow, logStartOffset);
         if (logStartOffset > startOffset) {
-            cut(logStartOffset);
-            runs.headMap(logStartOffset).clear();
-            startOffset = logStartOffset;
-            endOffset = Math.max(endOffset, logStartOffset);
+            change(
+                    startOffset,
+                    logStartOffset - 1,
+                    delivery -> delivery instanceof Leaving ? delivery : new Done(delivery.deliveries()));
+            if (logStartOffset > endOffset) {
+                append(logStartOffset - 1, new Done(0));
+            }
             settle();
         }
     }
@@ -400,8 +414,9 @@ public final class ShareLedger {
      * @param length how many offsets the run covers
      * @param deliveries how often the records were delivered
      * @param done whether they are finished, so that they are not delivered again
+     * @param rejected whether a member has rejected them, and their dead letters are not written yet
      */
-    public record KnownRun(long length, int deliveries, boolean done) {}
+    public record KnownRun(long length, int deliveries, boolean done, boolean rejected) {}
 
     /**
      * A batch that was read from the log.

@@ -28,7 +28,7 @@ public final class UnwrittenLetters {
     /** The refused offsets that are not tried now. */
     private final Set<Long> skipped = new HashSet<>();
 
-    private String settings = "";
+    private String circumstances = "";
     private long retriedMs;
     private Optional<Failure> failure = Optional.empty();
 
@@ -77,16 +77,18 @@ public final class UnwrittenLetters {
      * Lets the refused records be tried again, if that is worthwhile.
      *
      * @param inForce the settings that decide whether a record is refused, as text
+     * @param logStartOffset the dead letter of a record below it has no content, and so may be accepted
      */
-    public void reconsider(String inForce, long nowMs) {
-        if (!inForce.equals(settings) || nowMs - retriedMs >= REFUSED_RETRY_MS) {
-            settings = inForce;
+    public void reconsider(String inForce, long logStartOffset, long nowMs) {
+        String now = inForce + " " + refused.headMap(logStartOffset).size();
+        if (!now.equals(circumstances) || nowMs - retriedMs >= REFUSED_RETRY_MS) {
+            circumstances = now;
             retriedMs = nowMs;
             skipped.clear();
         }
     }
 
-    /** Forgets what is no longer given up, as after retention; returns the number of refused records among it. */
+    /** Forgets what is no longer given up, as when the group has no dead letter topic any more; returns the number of refused records among it. */
     public int retain(List<GivenUp> given) {
         int before = refused.size();
         long from = Long.MIN_VALUE;

@@ -66,7 +66,8 @@ class ShareLedgerTest {
         }
         assertThat(ledger.startOffset()).isEqualTo(100);
         assertThat(ledger.known())
-                .containsExactly(new ShareLedger.KnownRun(1, 1, false), new ShareLedger.KnownRun(4_899, 1, true));
+                .containsExactly(
+                        new ShareLedger.KnownRun(1, 1, false, false), new ShareLedger.KnownRun(4_899, 1, true, false));
     }
 
     @Test
@@ -205,7 +206,7 @@ class ShareLedgerTest {
         assertThat(ledger.nextOffset(limits, nowMs)).hasValue(100);
         assertThat(acquire("b", MANY, batch(100, 109)))
                 .containsExactly(new ShareLedger.Acquired(100, 102, 2), new ShareLedger.Acquired(106, 109, 2));
-        ledger = new ShareLedger(100, List.of(new ShareLedger.KnownRun(2, 5, false)), limits);
+        ledger = new ShareLedger(100, List.of(new ShareLedger.KnownRun(2, 5, false, false)), limits);
         assertThat(ledger.givenUp()).hasSize(1);
         assertThat(ledger.nextOffset(limits, nowMs)).hasValue(102);
     }
@@ -218,6 +219,24 @@ class ShareLedgerTest {
         assertThat(say("a", 100, 109, Kind.ACCEPT)).isEmpty();
         ledger.trim(500);
         assertThat(ledger.nextOffset(limits, nowMs)).isEqualTo(OptionalLong.of(500));
+    }
+
+    @Test
+    void aRejectedRecordIsKeptForItsDeadLetterByTheNextLeaderAndAfterItsDeletion() {
+        acquire("a", MANY, batch(100, 109));
+        say("a", 102, 102, Kind.REJECT);
+        List<GivenUp> rejected = List.of(new GivenUp(102, 102, 1, GivenUp.Reason.REJECTED));
+        assertThat(new ShareLedger(ledger.startOffset(), ledger.known(), limits).givenUp())
+                .isEqualTo(rejected);
+
+        ledger.trim(105);
+        assertThat(say("a", 100, 101, Kind.RELEASE)).isEmpty();
+        assertThat(say("a", 103, 109, Kind.RENEW)).isEmpty();
+        ledger.trim(500);
+        assertThat(ledger.givenUp()).isEqualTo(rejected);
+        assertThat(ledger.nextOffset(limits, nowMs)).hasValue(500);
+        ledger.told(rejected.getFirst());
+        assertThat(ledger.startOffset()).isEqualTo(500);
     }
 
     @Test

@@ -15,15 +15,15 @@ class UnwrittenLettersTest {
 
     @Test
     void aRefusedRecordIsOvertakenAndReportedUntilItIsWritten() {
-        letters.reconsider("old", 0);
+        letters.reconsider("old", 0, 0);
         letters.refused(3, "too large");
         assertThat(letters.next(List.of(run(1, 9)), 0)).contains(run(1, 2));
         assertThat(letters.next(List.of(run(3, 9)), 0)).contains(run(4, 9));
 
         List<GivenUp> left = List.of(run(3, 3));
-        letters.reconsider("old", 5_000);
+        letters.reconsider("old", 0, 5_000);
         assertThat(letters.next(left, 5_000)).isEmpty();
-        letters.reconsider("new", 10_000);
+        letters.reconsider("new", 0, 10_000);
         assertThat(letters.next(left, 10_000)).contains(run(3, 3));
         assertThat(letters.obstacle(left)).contains(new UnwrittenLetters.Obstacle(3, 1, "too large"));
 
@@ -33,11 +33,22 @@ class UnwrittenLettersTest {
     }
 
     @Test
-    void refusedRecordsThatRetentionHasDeletedAreCounted() {
+    void refusedRecordsThatAreNoLongerGivenUpAreCounted() {
         letters.refused(3, "too large");
         letters.refused(7, "no key");
         assertThat(letters.retain(List.of(run(7, 7)))).isEqualTo(1);
         assertThat(letters.obstacle(List.of(run(7, 7)))).contains(new UnwrittenLetters.Obstacle(7, 1, "no key"));
+    }
+
+    @Test
+    void aRefusedRecordIsTriedAgainWhenRetentionHasDeletedIt() {
+        List<GivenUp> given = List.of(run(3, 3));
+        letters.reconsider("same", 0, 0);
+        letters.refused(3, "too large");
+        letters.reconsider("same", 3, 5_000);
+        assertThat(letters.next(given, 5_000)).isEmpty();
+        letters.reconsider("same", 4, 10_000);
+        assertThat(letters.next(given, 10_000)).contains(run(3, 3));
     }
 
     @Test
