@@ -4,12 +4,13 @@ import io.barnabas.log.rules.codec.CodecMemory;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 
 /**
- * The records of a batch that compaction keeps. The batch is read twice: once to choose them, and once more to copy them, so
+ * The records of a batch that compaction or a cut keeps. The batch is read twice: once to choose them, and once more to copy them, so
  * that no record is ever held.
  */
 public final class KeptRecords {
@@ -21,6 +22,9 @@ public final class KeptRecords {
     private static final int LONGEST_HEAD = LENGTH + 1 + 10 + 5;
 
     private static final int DEFAULT_ZSTD_LEVEL = 3;
+
+    /** A cut cannot leave its batch unchanged as compaction can, so its copy may grow to the usual size of the largest batch. */
+    private static final int LARGEST_CUT = 16 << 20;
 
     private final BatchHeader header;
     private final BitSet kept = new BitSet();
@@ -48,6 +52,32 @@ public final class KeptRecords {
             }
         }
         return chosen;
+    }
+
+    /**
+     * Copies the records in a range of offsets into a {@linkplain BatchHeader#copied batch for another log}, which spans only
+     * offsets of that range; empty when there are none.
+     */
+    public static Optional<ByteBuffer> cut(ByteBuffer batch, long from, long below, RecordStream.Limits limits)
+            throws UnreadableRecordsException {
+        BatchHeader header = BatchHeader.parse(batch, batch.position());
+        if (header.recordCount() == 0) {
+            return Optional.empty();
+        }
+        KeptRecords chosen;
+        try (RecordStream records = RecordStream.open(batch, header, limits)) {
+            chosen = choose(header, records, record -> record.offset() >= from && record.offset() < below);
+        }
+        if (chosen.isEmpty()) {
+            return Optional.empty();
+        }
+        ByteBuffer copy = chosen.copy(
+                batch,
+                limits,
+                OptionalLong.empty(),
+                Math.max(from, header.baseOffset()),
+                Math.max(largestCopy(header), LARGEST_CUT));
+        return Optional.of(BatchHeader.parse(copy, 0).copied(copy, Math.min(header.lastOffset(), below - 1)));
     }
 
     private void keep(RecordStream record) throws UnreadableRecordsException {
@@ -94,39 +124,44 @@ public final class KeptRecords {
      */
     public ByteBuffer copy(ByteBuffer batch, RecordStream.Limits limits, long horizonMs)
             throws UnreadableRecordsException {
+        OptionalLong horizon = setsHorizon() ? OptionalLong.of(horizonMs) : OptionalLong.empty();
+        return copy(batch, limits, horizon, header.baseOffset(), largestCopy(header));
+    }
+
+    private ByteBuffer copy(
+            ByteBuffer batch, RecordStream.Limits limits, OptionalLong newHorizon, long baseOffset, int maxBytes)
+            throws UnreadableRecordsException {
         Compression codec =
                 Compression.of(CompressionType.forId(header.compressionId())).build();
-        OptionalLong horizon = header.hasDeleteHorizon()
-                ? OptionalLong.of(header.baseTimestamp())
-                : setsHorizon() ? OptionalLong.of(horizonMs) : OptionalLong.empty();
+        OptionalLong horizon = header.hasDeleteHorizon() ? OptionalLong.of(header.baseTimestamp()) : newHorizon;
         long baseTimestamp = horizon.orElse(firstTimestamp);
-        try (PackedBatch packed = new PackedBatch(batch, codec, batch.remaining(), largestCopy(header));
+        try (PackedBatch packed = new PackedBatch(batch, codec, batch.remaining(), maxBytes);
                 RecordStream records = RecordStream.open(batch, header, limits)) {
             byte[] head = new byte[LONGEST_HEAD];
             while (records.next()) {
                 if (kept.get(records.index())) {
-                    copy(records, baseTimestamp, head, packed);
+                    copy(records, baseOffset, baseTimestamp, head, packed);
                 } else {
                     records.rest(null);
                 }
             }
-            ByteBuffer copy = packed.finish();
+            ByteBuffer copy = packed.finish().putLong(0, baseOffset);
             BatchHeader.writeKept(copy, 0, baseTimestamp, horizon.isPresent(), maxTimestamp, kept.cardinality());
             BatchHeader.writeCrc(copy, 0, BatchRules.crcOf(copy, 0, copy.remaining()));
             return copy;
         } catch (PackedBatch.FullException e) {
             throw UnreadableRecordsException.broken(
-                    "the compacted batch would be several times larger than the original");
+                    "the remaining records would be several times larger than the original batch");
         }
     }
 
-    private static void copy(RecordStream record, long baseTimestamp, byte[] head, PackedBatch packed)
+    private static void copy(RecordStream record, long baseOffset, long baseTimestamp, byte[] head, PackedBatch packed)
             throws UnreadableRecordsException {
         // The timestamp is relative to the batch's base timestamp, so that this part may be shorter or longer than it
         // was.
         head[LENGTH] = 0;
         int end = write(zigZag(record.timestamp() - baseTimestamp), head, LENGTH + 1);
-        end = write(zigZag(record.offsetDelta()), head, end);
+        end = write(zigZag(record.offset() - baseOffset), head, end);
         packed.take(head, 0, write(zigZag(end - LENGTH + record.restLength()), head, 0));
         packed.take(head, LENGTH, end - LENGTH);
         record.rest(packed);

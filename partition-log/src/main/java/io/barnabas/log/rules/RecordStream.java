@@ -98,7 +98,11 @@ public final class RecordStream implements AutoCloseable {
      * @param unpackedBytes the most that the records may unpack to
      * @param buffers provide the memory, as much as {@link #memory} says
      */
-    public record Limits(long unpackedBytes, BufferSupplier buffers) {}
+    public record Limits(long unpackedBytes, BufferSupplier buffers) {
+
+        /** For batches that a log has accepted, in a command or on a thread that reads one batch at a time. */
+        public static final Limits NONE = new Limits(Long.MAX_VALUE, BufferSupplier.NO_CACHING);
+    }
 
     /**
      * The most bytes that any batch may unpack to. As the records are never held, the limit is about time only: it keeps a

@@ -1,6 +1,9 @@
 package io.barnabas.net.client;
 
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.KeptRecords;
+import io.barnabas.log.rules.RecordStream;
+import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,14 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /**
  * The batches that a copy takes over of another cluster's log: records with the offsets that they have there, and of
@@ -104,27 +100,17 @@ public record CopiedBatches(ByteBuffer batches, long endOffset) {
         return new CopiedBatches(write(List.of(), from, to), to);
     }
 
-    /** Returns a batch with those records of another that are in a range of offsets; empty when there are none. */
+    /**
+     * Returns a batch with those records of another that are in a range of offsets; empty when there are none.
+     *
+     * @throws IllegalArgumentException when the batch cannot be read
+     */
     public static Optional<ByteBuffer> recordsBetween(ByteBuffer bytes, long from, long to) {
-        RecordBatch batch = MemoryRecords.readableRecords(bytes).firstBatch();
-        try (MemoryRecordsBuilder builder = MemoryRecords.builder(
-                        ByteBuffer.allocate(bytes.remaining()),
-                        BatchHeader.MAGIC,
-                        Compression.of(batch.compressionType()).build(),
-                        batch.timestampType(),
-                        Math.max(from, batch.baseOffset()),
-                        batch.maxTimestamp());
-                CloseableIterator<Record> records = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
-            while (records.hasNext()) {
-                Record record = records.next();
-                if (record.offset() >= to) {
-                    break;
-                }
-                if (record.offset() >= from) {
-                    builder.appendWithOffset(record.offset(), record);
-                }
-            }
-            return Optional.of(builder.build().buffer()).filter(ByteBuffer::hasRemaining);
+        try {
+            return KeptRecords.cut(bytes, from, to, RecordStream.Limits.NONE);
+        } catch (UnreadableRecordsException e) {
+            throw new IllegalArgumentException(
+                    "the batch with offset " + from + " cannot be cut: " + e.getMessage(), e);
         }
     }
 

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.BatchIntake;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.seeds.Seeds;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,6 +150,23 @@ class CopiedBatchesTest {
                         new SimpleRecord(1, "k".getBytes(UTF_8), "v".repeat(50).getBytes(UTF_8)))
                 .buffer();
         assertThatThrownBy(() -> CopiedBatches.of(old, List.of(), 0)).hasMessageContaining("format 1");
+    }
+
+    @Test
+    void aCutDoesNotHoldALargeRecord() {
+        String large = "x".repeat(8 << 20);
+        ByteBuffer batch = written(10, 7, false, "a", large, "b", "c");
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        assertThat(CopiedBatches.recordsBetween(written(0, 7, false, "a", "b"), 1, 2))
+                .isPresent();
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        ByteBuffer cut = CopiedBatches.recordsBetween(batch, 11, 13).orElseThrow();
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(large.length() / 2);
+
+        assertTaken(new CopiedBatches(cut, 13), 11);
+        assertThat(values(new CopiedBatches(cut, 13)).equals(List.of("11=" + large, "12=b")))
+                .isTrue();
     }
 
     @Test

@@ -1,14 +1,12 @@
 package io.barnabas.net.backup.read;
 
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.RecordStream;
+import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.net.client.CopiedBatches;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /** The cut of {@link CopiedBatches} at a record, which may lie within a batch. */
 final class BatchCut {
@@ -16,20 +14,25 @@ final class BatchCut {
     private BatchCut() {}
 
     /** Returns the offset of the first record, from an offset on, whose timestamp is later than a time. */
-    static OptionalLong firstAfter(CopiedBatches copied, long fromOffset, long timeMs) {
-        for (RecordBatch batch :
-                MemoryRecords.readableRecords(copied.batches().duplicate()).batches()) {
+    static OptionalLong firstAfter(CopiedBatches copied, long fromOffset, long timeMs) throws IOException {
+        ByteBuffer all = copied.batches();
+        for (int at = all.position(); at < all.limit(); ) {
+            BatchHeader batch = BatchHeader.parse(all, at);
             // Some clients leave the largest timestamp unset.
-            if (batch.maxTimestamp() > timeMs || batch.maxTimestamp() < 0) {
-                try (CloseableIterator<Record> records = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
-                    while (records.hasNext()) {
-                        Record record = records.next();
-                        if (record.offset() >= fromOffset && record.timestamp() > timeMs) {
-                            return OptionalLong.of(record.offset());
+            if (batch.recordCount() > 0 && (batch.maxTimestamp() > timeMs || batch.maxTimestamp() < 0)) {
+                try (RecordStream records =
+                        RecordStream.open(all.slice(at, batch.sizeInBytes()), batch, RecordStream.Limits.NONE)) {
+                    while (records.next()) {
+                        if (records.offset() >= fromOffset && records.timestamp() > timeMs) {
+                            return OptionalLong.of(records.offset());
                         }
                     }
+                } catch (UnreadableRecordsException e) {
+                    throw new IOException(
+                            "the batch at offset " + batch.baseOffset() + " cannot be read: " + e.getMessage(), e);
                 }
             }
+            at += batch.sizeInBytes();
         }
         return OptionalLong.empty();
     }
@@ -62,7 +65,6 @@ final class BatchCut {
     private static ByteBuffer head(ByteBuffer bytes, long offset) {
         long base = BatchHeader.parse(bytes, 0).baseOffset();
         return CopiedBatches.recordsBetween(bytes, base, offset)
-                .map(head -> BatchHeader.parse(head, 0).copied(head, offset - 1))
                 .orElseGet(() -> BatchHeader.copiedGap(base, offset - 1));
     }
 }
