@@ -67,7 +67,7 @@ class ArchitectureTest {
                         | link.sync       | link.status kafka mirror compare link.source storage config client link.report
                         |                 | security.access security.quota text (root)
                         | link.control    | kafka mirror link.source link.message client text link.report (root)
-                        | link.fetch      | link.status topic kafka mirror link.source config client link.report (root)
+                        | link.fetch      | link.status topic kafka mirror compare link.source config client link.report (root)
                         | link.status     | kafka config client text link.report link.source
             topics      | topic           | kafka storage config client (root)
             connections | kafka           | config client telemetry security.access security.login security.quota text
@@ -154,10 +154,10 @@ class ArchitectureTest {
             "|",
             // Serve stored batches to clients.
             "PartitionFetcher|ProduceHandler|ShareReader",
-            // Stream records, on a limited number of threads.
-            "BatchScanner|RecordTally|LocalTail|ComparedStandby",
-            // Hold whole records of any size.
-            "FetchedLog|CopiedBatches|BatchCut");
+            // Streams records on the four threads of the key search, and checks their CRCs.
+            "BatchScanner",
+            // Stream the batches of another cluster or of a backup, also in commands.
+            "RecordTally|BatchCut");
 
     @ArchTest
     static final ArchRule theNodeHasOneRecordReader = onlyTheTopicPackageCalls(
@@ -173,7 +173,7 @@ class ArchitectureTest {
             // Append to the local leader, on conditions that a Produce request cannot express.
             "ProduceHandler|ScheduleLog|BatchAppends",
             // Need exact sequence numbers or offsets.
-            "Target|LostWriter|CopiedBatches|Batch",
+            "Target|LostWriter|Batch",
             // Write for a user.
             "RecordsPage");
 

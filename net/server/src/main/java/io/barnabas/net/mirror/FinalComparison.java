@@ -130,12 +130,24 @@ public final class FinalComparison {
         return Set.copyOf(ranges.keySet());
     }
 
+    /** Reads the source's records, with the contract of {@link ClusterReader#records}. */
+    @FunctionalInterface
+    public interface Originals {
+        Set<TopicPartition> records(
+                Description into, Map<TopicPartition, RecordTally> tallies, RecordReader.Listener progress);
+    }
+
+    /** Reads the records in both clusters, those of the source with Kafka's consumer. */
+    public Records addRecords(LongFunction<RecordReader.Listener> progress) {
+        return addRecords(source::records, progress);
+    }
+
     /**
      * Reads the records in both clusters.
      *
      * @param progress gets the number of offsets that will be read in all
      */
-    public Records addRecords(LongFunction<RecordReader.Listener> progress) {
+    public Records addRecords(Originals reader, LongFunction<RecordReader.Listener> progress) {
         Map<TopicPartition, Long> counts = new HashMap<>();
         Set<String> sampled = new TreeSet<>();
         long offsets = ranges.entrySet().stream()
@@ -153,7 +165,7 @@ public final class FinalComparison {
                 Range left = new Range(Math.max(range.from(), start), range.to(), range.compacted());
                 originals.put(id, new RecordTally(left, RecordTally.MAX_KEYS));
             });
-            Set<TopicPartition> failed = new HashSet<>(source.records(original, originals, read));
+            Set<TopicPartition> failed = new HashSet<>(reader.records(original, originals, read));
             Map<TopicPartition, RecordTally> copies = new HashMap<>();
             originals.forEach((id, tally) -> {
                 copies.put(id, new RecordTally(tally.range()));

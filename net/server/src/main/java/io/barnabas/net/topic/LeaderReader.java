@@ -1,6 +1,5 @@
 package io.barnabas.net.topic;
 
-import io.barnabas.log.AbortedTransaction;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
@@ -10,7 +9,6 @@ import io.barnabas.net.config.TopicConfigs;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.storage.StorageLayout;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +26,6 @@ import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Reads a partition from its leader, as a consumer would. */
 record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration timeout, IsolationLevel isolation)
@@ -156,19 +153,9 @@ record LeaderReader(Broker broker, TopicInfo topic, int partition, Duration time
             return Optional.of(Batches.none(Math.max(from, bounds().start())));
         }
         require(read.errorCode());
-        boolean isEmpty = read.records() == null || read.records().sizeInBytes() == 0;
-        long end = isolation == IsolationLevel.READ_COMMITTED ? read.lastStableOffset() : read.highWatermark();
-        if (isEmpty && from < end && isTiered()) {
-            return Optional.empty();
-        }
-        List<AbortedTransaction> aborted = read.abortedTransactions() == null
-                ? List.of()
-                : read.abortedTransactions().stream()
-                        .map(one -> new AbortedTransaction(one.producerId(), one.firstOffset(), Long.MAX_VALUE))
-                        .toList();
-        ByteBuffer batches =
-                read.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
-        return Optional.of(new Batches(batches, aborted, from, end, read.highWatermark()));
+        Batches batches = Batches.of(read, from, isolation);
+        boolean isLoading = !batches.bytes().hasRemaining() && from < batches.end() && isTiered();
+        return isLoading ? Optional.empty() : Optional.of(batches);
     }
 
     private ApiMessage ask(short version, ApiMessage request) throws IOException {

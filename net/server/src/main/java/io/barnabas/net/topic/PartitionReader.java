@@ -2,6 +2,7 @@ package io.barnabas.net.topic;
 
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.storage.StorageLayout;
@@ -10,9 +11,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Reads the committed batches of one partition. A {@link RecordReader} reads the records in them. */
-public sealed interface PartitionReader permits ReplicaReader, LeaderReader {
+public sealed interface PartitionReader extends RecordReader.Source permits ReplicaReader, LeaderReader {
 
     /** Returns a reader of the replica on this node if it is current, or else of the leader's. */
     static PartitionReader of(Broker broker, TopicInfo topic, int partition) {
@@ -57,14 +60,6 @@ public sealed interface PartitionReader permits ReplicaReader, LeaderReader {
     /** Returns the offset of the first record with this timestamp or a later one, or the end. */
     long offsetAt(long timeMs) throws IOException;
 
-    /** Returns the batches from an offset on, or none; the first one may begin before it. */
-    Batches read(long from, int bytes, Reservation memory) throws IOException;
-
-    /** Reads batches outside the node's memory limits, for callers that limit the number of their reads themselves. */
-    default Batches read(long from, int bytes) throws IOException {
-        return read(from, bytes, _ -> {});
-    }
-
     /** Provides the memory for a read. */
     @FunctionalInterface
     interface Reservation {
@@ -93,6 +88,34 @@ public sealed interface PartitionReader permits ReplicaReader, LeaderReader {
 
         static Batches none(long from) {
             return new Batches(ByteBuffer.allocate(0), List.of(), from, from, from);
+        }
+
+        /** Returns the whole batches of a fetch response without an error. Apache Kafka may cut the last one short. */
+        public static Batches of(PartitionData fetched, long from, IsolationLevel isolation) {
+            List<AbortedTransaction> aborted = fetched.abortedTransactions() == null
+                    ? List.of()
+                    : fetched.abortedTransactions().stream()
+                            .map(one -> new AbortedTransaction(one.producerId(), one.firstOffset(), Long.MAX_VALUE))
+                            .toList();
+            ByteBuffer bytes = fetched.records() instanceof MemoryRecords records
+                    ? whole(records.buffer())
+                    : ByteBuffer.allocate(0);
+            long end =
+                    isolation == IsolationLevel.READ_COMMITTED ? fetched.lastStableOffset() : fetched.highWatermark();
+            return new Batches(bytes, aborted, from, end, fetched.highWatermark());
+        }
+
+        private static ByteBuffer whole(ByteBuffer bytes) {
+            int end = bytes.position();
+            while (bytes.limit() - end >= BatchHeader.SIZE) {
+                int size = BatchHeader.parse(bytes, end).sizeInBytes();
+                if (size > bytes.limit() - end) {
+                    break;
+                }
+                // The reader reports a size that is too small.
+                end += Math.max(size, BatchHeader.SIZE);
+            }
+            return bytes.limit(end);
         }
     }
 }

@@ -33,7 +33,7 @@ public final class RecordReader {
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration WRITE_POLL = Duration.ofMillis(1);
 
-    private final PartitionReader source;
+    private final Source source;
     private final RecordMemory memory;
     private final int chunkBytes;
     private final int copiedBytes;
@@ -44,11 +44,31 @@ public final class RecordReader {
      * @param chunkBytes the size of one read, unless its first batch is larger
      * @param copiedBytes the most bytes of one record that a visitor copies
      */
-    public RecordReader(PartitionReader source, RecordMemory memory, int chunkBytes, int copiedBytes) {
+    public RecordReader(Source source, RecordMemory memory, int chunkBytes, int copiedBytes) {
         this.source = source;
         this.memory = memory;
         this.chunkBytes = chunkBytes;
         this.copiedBytes = copiedBytes;
+    }
+
+    /** Provides the batches of one partition. */
+    @FunctionalInterface
+    public interface Source {
+
+        /** Returns the batches from an offset on, or none; the first one may begin before it. */
+        Batches read(long from, int bytes, PartitionReader.Reservation memory) throws IOException;
+    }
+
+    /**
+     * Visits batches that are in memory already, such as those of another cluster, and returns the offset to read next. The caller
+     * limits the batches that it holds, and what the visitor copies.
+     */
+    public static long visit(Batches batches, long below, RecordMemory memory, Visitor visitor) throws IOException {
+        return batches.bytes().hasRemaining()
+                ? new RecordReader((_, _, _) -> batches, memory, 0, 0)
+                        .read(batches.from(), below, visitor)
+                        .next()
+                : batches.from();
     }
 
     /** Receives records. It runs while the reader holds memory, so it must neither wait nor begin another read. */

@@ -10,6 +10,7 @@ import io.barnabas.net.kafka.RecordMemory;
 import io.barnabas.net.kafka.testing.FakeBroker;
 import io.barnabas.net.kafka.testing.FakeReplica;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +21,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +66,27 @@ class RecordReaderTest {
                         ProducerContext.inEpoch(1),
                         () -> {})
                 .join();
+    }
+
+    @Test
+    void aFetchedBatchThatIsCutShortIsLeftForTheNextRead() throws IOException {
+        ByteBuffer first = MemoryRecords.withRecords(
+                        4, Compression.NONE, new SimpleRecord(new byte[1]), new SimpleRecord(new byte[1]))
+                .buffer();
+        ByteBuffer second = MemoryRecords.withRecords(6, Compression.NONE, new SimpleRecord(new byte[99]))
+                .buffer();
+        ByteBuffer both = ByteBuffer.allocate(first.remaining() + second.remaining())
+                .put(first)
+                .put(second)
+                .flip();
+        PartitionData fetched = new PartitionData()
+                .setLastStableOffset(7)
+                .setRecords(MemoryRecords.readableRecords(both.limit(both.limit() - 1)));
+
+        var batches = PartitionReader.Batches.of(fetched, 5, IsolationLevel.READ_COMMITTED);
+        assertThat(RecordReader.visit(batches, 7, memory, record -> seen.add(record.offset())))
+                .isEqualTo(6);
+        assertThat(seen).containsExactly(5L);
     }
 
     @Test

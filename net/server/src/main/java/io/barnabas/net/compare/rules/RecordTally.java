@@ -14,7 +14,6 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +78,7 @@ public final class RecordTally {
         }
 
         /** Returns the same entry for the current record of a stream, without holding the record. */
-        private static Entry of(RecordStream record) throws UnreadableRecordsException {
+        public static Entry of(RecordStream record) throws UnreadableRecordsException {
             Hash all = new Hash().add(record.offset()).add(record.timestamp());
             Hash key = new Hash();
             int keyLength = record.key((bytes, offset, length) -> {
@@ -110,12 +109,11 @@ public final class RecordTally {
          * @throws IllegalArgumentException when the batches are damaged
          */
         public static void forEach(ByteBuffer batches, long below, Consumer<Entry> action) {
-            RecordStream.Limits limits = new RecordStream.Limits(Long.MAX_VALUE, BufferSupplier.NO_CACHING);
             for (int at = batches.position(); at < batches.limit(); ) {
                 BatchHeader header = BatchHeader.parse(batches, at);
                 if (header.baseOffset() < below && header.recordCount() > 0) {
-                    try (RecordStream records =
-                            RecordStream.open(batches.slice(at, header.sizeInBytes()), header, limits)) {
+                    try (RecordStream records = RecordStream.open(
+                            batches.slice(at, header.sizeInBytes()), header, RecordStream.Limits.NONE)) {
                         while (records.next() && records.offset() < below) {
                             action.accept(of(records));
                         }
@@ -210,11 +208,6 @@ public final class RecordTally {
         latestByKey.keySet().removeIf(key -> !range.hasKey(key));
         count = latestByKey.size();
         checksum = latestByKey.values().stream().mapToLong(Long::longValue).sum();
-    }
-
-    /** Counts the records of batches that hold neither markers nor aborted transactions, as those of a copy. */
-    public void addBatches(ByteBuffer batches) {
-        Entry.forEach(batches, range.to(), this::add);
     }
 
     public long count() {

@@ -5,7 +5,6 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
-import io.barnabas.net.client.CopiedBatches;
 import io.barnabas.net.client.ReplicaCondition;
 import io.barnabas.net.compare.ComparedCopy;
 import io.barnabas.net.compare.RecordReader;
@@ -16,6 +15,7 @@ import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.message.LinkException;
 import io.barnabas.net.mirror.rules.CopySettings.Value;
 import io.barnabas.net.topic.PartitionReader;
+import io.barnabas.net.topic.RecordReader.Progress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,13 +25,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -104,37 +104,25 @@ final class ComparedStandby implements ComparedCopy {
 
     /** Returns the offset up to which the range was read. */
     private long read(TopicPartition id, RecordTally tally, RecordReader.Listener progress) {
-        PartitionReader reader = reader(id);
+        var reader = new io.barnabas.net.topic.RecordReader(reader(id), broker.recordMemory(), READ_BYTES, 0);
         long position = tally.range().from();
         while (position < tally.range().to()) {
-            PartitionReader.Batches read;
+            LongAdder bytes = new LongAdder();
+            Progress read;
             try {
-                read = reader.read(position, READ_BYTES);
+                read = reader.read(position, tally.range().to(), record -> {
+                    tally.add(RecordTally.Entry.of(record));
+                    bytes.add(record.length());
+                    return true;
+                });
             } catch (IOException e) {
                 throw unreadable(e);
             }
-            if (!read.bytes().hasRemaining()) {
-                if (read.from() > position || read.highWatermark() <= position) {
-                    break;
-                }
-                // The last committed records are not in the leader's files yet.
-                Waits.pause(Duration.ofMillis(10));
-                progress.advanced(0, 0);
-                continue;
+            if (read.wasDeleted() || read.next() == position) {
+                break;
             }
-            // A log that was reversed still has the markers and the aborted records of its own transactions.
-            List<AbortedTransaction> aborted = read.aborted().stream()
-                    .map(one -> new AbortedTransaction()
-                            .setProducerId(one.producerId())
-                            .setFirstOffset(one.firstOffset()))
-                    .toList();
-            long baseOffset = read.bytes().getLong(read.bytes().position());
-            CopiedBatches committed = CopiedBatches.of(read.bytes(), aborted, baseOffset);
-            tally.addBatches(committed.batches());
-            progress.advanced(
-                    Math.min(committed.endOffset(), tally.range().to()) - position,
-                    committed.batches().remaining());
-            position = committed.endOffset();
+            progress.advanced(Math.min(read.next(), tally.range().to()) - position, bytes.sum());
+            position = read.next();
         }
         return position;
     }

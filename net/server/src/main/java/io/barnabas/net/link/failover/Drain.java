@@ -190,7 +190,8 @@ final class Drain {
     }
 
     private DrainComparison comparison() {
-        return new DrainComparison(source, new ComparedStandby(broker), session, this::synchronize);
+        return new DrainComparison(
+                source, new ComparedStandby(broker), broker.recordMemory(), session, this::synchronize);
     }
 
     /** Waits until every group can get its offsets. A cluster that was the primary may still list members that have crashed. */

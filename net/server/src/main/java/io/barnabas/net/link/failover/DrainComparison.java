@@ -10,6 +10,7 @@ import io.barnabas.net.compare.rules.Comparison;
 import io.barnabas.net.compare.rules.Description;
 import io.barnabas.net.compare.rules.Difference;
 import io.barnabas.net.compare.rules.Item;
+import io.barnabas.net.kafka.RecordMemory;
 import io.barnabas.net.link.failover.rules.DrainProgress;
 import io.barnabas.net.link.message.LinkException;
 import io.barnabas.net.mirror.CopiedTopics;
@@ -36,7 +37,8 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param synchronize copies all that is not records
  */
-record DrainComparison(SourceTopics source, ComparedStandby copy, DrainSession session, Runnable synchronize) {
+record DrainComparison(
+        SourceTopics source, ComparedStandby copy, RecordMemory memory, DrainSession session, Runnable synchronize) {
 
     /**
      * Returns notes for the report if the clusters are equal; empty when the source has taken more records meanwhile,
@@ -57,7 +59,9 @@ record DrainComparison(SourceTopics source, ComparedStandby copy, DrainSession s
         FinalComparison comparison = new FinalComparison(reader, copy, topics.keySet(), topics, partitions, last);
         session.say(comparison.announcement());
         session.step("the comparison of the records");
-        FinalComparison.Records records = comparison.addRecords(this::progress);
+        FinalComparison.Records records = comparison.addRecords(
+                (into, tallies, read) -> new SourceRecords(source, memory, tallies, read).describe(into),
+                this::progress);
         session.show(null);
 
         List<String> notes = new ArrayList<>();

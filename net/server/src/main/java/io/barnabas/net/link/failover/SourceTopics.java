@@ -265,14 +265,15 @@ final class SourceTopics implements AutoCloseable {
         return cluster.get(admin.describeTopics(topics).allTopicNames());
     }
 
-    private Map<Node, List<TopicPartition>> byLeader(Set<String> topics) {
+    Map<Node, List<TopicPartition>> byLeader(Set<String> topics) {
         return describe(topics).values().stream()
                 .flatMap(topic -> topic.partitions().stream()
                         .filter(partition -> partition.leader() != null)
                         .map(partition ->
                                 Map.entry(partition.leader(), new TopicPartition(topic.name(), partition.partition()))))
                 .collect(Collectors.groupingBy(
-                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+                        Map.Entry::getKey,
+                        Collectors.mapping(Map.Entry::getValue, Collectors.toCollection(ArrayList::new))));
     }
 
     private <A extends ApiMessage> A call(Node node, short version, ApiMessage request, Class<A> answer) {

@@ -124,6 +124,7 @@ final class LocalCopy implements Destination {
                     try {
                         return LocalTail.read(
                                         replica,
+                                        broker.recordMemory(),
                                         Math.max(offsets.localStartOffset(), offsets.logStartOffset()),
                                         offset,
                                         true)
@@ -141,7 +142,8 @@ final class LocalCopy implements Destination {
                 throw new IOException("the link or the partition's leader has changed");
             }
             hasPassedBarrier = true;
-            LocalTail read = LocalTail.read(replica, config().compaction().enabled());
+            LocalTail read = LocalTail.read(
+                    replica, broker.recordMemory(), config().compaction().enabled());
             completeUntilMs = read.tail().end() == 0
                     ? System.currentTimeMillis()
                     : Math.max(completeUntilMs, read.newestTimestampMs());

@@ -2,13 +2,17 @@ package io.barnabas.net.link.fetch;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.RecordStream;
+import io.barnabas.log.rules.codec.UnreadableRecordsException;
+import io.barnabas.net.compare.rules.RecordTally;
+import io.barnabas.net.kafka.RecordMemory;
 import io.barnabas.net.mirror.Destination;
-import io.barnabas.net.mirror.RecordHashes;
 import io.barnabas.net.mirror.rules.Overlap;
 import io.barnabas.net.topic.PartitionReader;
+import io.barnabas.net.topic.RecordReader;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * The last offsets of a leader's log.
@@ -20,7 +24,7 @@ record LocalTail(Destination.Tail tail, long newestTimestampMs) {
     private static final int READ_BYTES = 1 << 20;
 
     /** Reads the log, and may wait for the disk. */
-    static LocalTail read(PartitionReplica replica, boolean isCompacted) throws IOException {
+    static LocalTail read(PartitionReplica replica, RecordMemory memory, boolean isCompacted) throws IOException {
         PartitionReplica.Offsets offsets = replica.offsets();
         long end = offsets.logEndOffset();
         if (offsets.highWatermark() < end) {
@@ -31,40 +35,39 @@ record LocalTail(Destination.Tail tail, long newestTimestampMs) {
         }
         // The remote storage is needed only if there are no local records.
         long first = offsets.localStartOffset() < end ? offsets.localStartOffset() : 0;
-        return read(replica, Math.max(first, offsets.logStartOffset()), end, isCompacted);
+        return read(replica, memory, Math.max(first, offsets.logStartOffset()), end, isCompacted);
     }
 
     /** Reads the last offsets of a range. */
-    static LocalTail read(PartitionReplica replica, long first, long end, boolean isCompacted) throws IOException {
+    static LocalTail read(PartitionReplica replica, RecordMemory memory, long first, long end, boolean isCompacted)
+            throws IOException {
         long from = Math.max(first, end - Overlap.OFFSETS);
-        RecordHashes hashes = new RecordHashes(from, end);
-        PartitionReader reader = PartitionReader.of(replica);
-        long newestMs = -1;
-        while (!hashes.isComplete()) {
-            long offset = hashes.next();
-            PartitionReader.Batches read = reader.read(offset, READ_BYTES);
-            newestMs = Math.max(newestMs, newestTimestampMs(read.bytes()));
-            hashes.add(
-                    read.bytes(),
-                    read.aborted().stream()
-                            .map(aborted -> new AbortedTransaction()
-                                    .setProducerId(aborted.producerId())
-                                    .setFirstOffset(aborted.firstOffset()))
-                            .toList());
-            if (hashes.next() == offset) {
+        RecordReader reader = new RecordReader(PartitionReader.of(replica), memory, READ_BYTES, 0);
+        Hashes hashes = new Hashes();
+        for (long next = from; next < end; ) {
+            RecordReader.Progress read = reader.read(next, end, hashes);
+            if (read.wasDeleted() || read.next() == next) {
                 throw new IOException("the last records of the partition cannot be read yet");
             }
+            next = read.next();
         }
-        return new LocalTail(new Destination.Tail(from, end, isCompacted, hashes.byOffset()), newestMs);
+        return new LocalTail(new Destination.Tail(from, end, isCompacted, hashes.byOffset), hashes.newestMs);
     }
 
-    private static long newestTimestampMs(ByteBuffer batches) {
-        long newest = -1;
-        for (int at = batches.position(); batches.limit() - at >= BatchHeader.SIZE; ) {
-            BatchHeader header = BatchHeader.parse(batches, at);
-            newest = Math.max(newest, header.maxTimestamp());
-            at += Math.clamp(header.sizeInBytes(), BatchHeader.SIZE, batches.limit() - at);
+    private static final class Hashes implements RecordReader.Visitor {
+        private final Map<Long, Long> byOffset = new HashMap<>();
+        private long newestMs = -1;
+
+        @Override
+        public boolean enter(BatchHeader batch, boolean hasRecords) {
+            newestMs = Math.max(newestMs, batch.maxTimestamp());
+            return true;
         }
-        return newest;
+
+        @Override
+        public boolean accept(RecordStream record) throws UnreadableRecordsException {
+            byOffset.put(record.offset(), RecordTally.Entry.of(record).hash());
+            return true;
+        }
     }
 }

@@ -1,17 +1,19 @@
 package io.barnabas.net.link.reverse;
 
-import io.barnabas.net.client.CopiedBatches;
+import io.barnabas.log.DecompressionBudget;
+import io.barnabas.net.kafka.RecordMemory;
 import io.barnabas.net.link.reverse.rules.Log;
 import io.barnabas.net.link.reverse.rules.LogRecord;
 import io.barnabas.net.link.reverse.rules.ReverseMachine;
+import io.barnabas.net.topic.PartitionReader.Batches;
+import io.barnabas.net.topic.RecordReader;
+import io.barnabas.net.topic.StoredRecord;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -19,20 +21,15 @@ import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /**
  * Reads the committed records of a partition of either cluster from its leader. It fetches by topic id, and so never reads a topic
- * that was created again.
+ * that was created again. Records are streamed, and held with {@link LongFields} shortened.
  *
  * @param cluster names the cluster in messages
  */
-record FetchedLog(String cluster, TopicIdPartition partition, Leader leader) implements Log {
+record FetchedLog(String cluster, TopicIdPartition partition, RecordMemory memory, Leader leader) implements Log {
 
     /** The first version in which topics have ids. */
     private static final short FETCH_VERSION = 13;
@@ -54,6 +51,29 @@ record FetchedLog(String cluster, TopicIdPartition partition, Leader leader) imp
 
     @Override
     public Chunk read(long from) throws IOException {
+        List<LogRecord> records = new ArrayList<>();
+        long[] bytes = {0};
+        Chunk read = visit(from, record -> {
+            if (bytes[0] >= CHUNK_BYTES) {
+                return false;
+            }
+            LogRecord held = LongFields.read(record, memory.largestRecord() / 4);
+            records.add(held);
+            bytes[0] += held.bytes() + (long) held.headers().size() * StoredRecord.HEADER_BYTES;
+            return true;
+        });
+        return new Chunk(records, read.next(), read.start(), read.end());
+    }
+
+    /** Returns what a reader makes of the whole record at an offset. */
+    <T> T readWhole(long offset, DecompressionBudget.Reader<T> reader) throws IOException {
+        List<T> found = new ArrayList<>();
+        visit(offset, record -> record.offset() == offset && found.add(reader.read(record)));
+        return found.stream().findFirst().orElseThrow(() -> failure("offset " + offset + " was deleted"));
+    }
+
+    /** Visits records from an offset on, and returns a chunk without them. */
+    private Chunk visit(long from, RecordReader.Visitor visitor) throws IOException {
         long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
         long offset = from;
         // A response is empty while records are downloaded from the remote storage, or while a quota is exceeded.
@@ -67,9 +87,15 @@ record FetchedLog(String cluster, TopicIdPartition partition, Leader leader) imp
                     return new Chunk(List.of(), offset, start, end);
                 }
             } else {
-                Chunk chunk = chunk(data.get(), offset);
-                if (chunk.next() > offset || offset >= chunk.end()) {
-                    return chunk;
+                Batches batches = Batches.of(data.get(), offset, IsolationLevel.READ_COMMITTED);
+                long next;
+                try {
+                    next = RecordReader.visit(batches, Long.MAX_VALUE, memory, visitor);
+                } catch (IOException e) {
+                    throw failure(String.valueOf(e.getMessage()));
+                }
+                if (next > offset || offset >= batches.end()) {
+                    return new Chunk(List.of(), next, data.get().logStartOffset(), batches.end());
                 }
             }
         }
@@ -103,50 +129,6 @@ record FetchedLog(String cluster, TopicIdPartition partition, Leader leader) imp
         }
         require(data.errorCode());
         return Optional.of(data);
-    }
-
-    private Chunk chunk(FetchResponseData.PartitionData data, long from) throws IOException {
-        List<LogRecord> records = new ArrayList<>();
-        long next = from;
-        if (data.records() instanceof MemoryRecords fetched && fetched.sizeInBytes() >= Long.BYTES) {
-            try {
-                ByteBuffer batches = fetched.buffer();
-                CopiedBatches committed = CopiedBatches.of(
-                        batches,
-                        Optional.ofNullable(data.abortedTransactions()).orElse(List.of()),
-                        batches.getLong(batches.position()));
-                next = Math.max(from, decode(committed, from, records));
-            } catch (KafkaException | IllegalArgumentException e) {
-                throw failure("the batches from offset " + from + " onward are not valid: " + e.getMessage());
-            }
-        }
-        return new Chunk(records, next, data.logStartOffset(), data.lastStableOffset());
-    }
-
-    /** Adds records from an offset on, and returns the offset at which to continue. */
-    private static long decode(CopiedBatches committed, long from, List<LogRecord> records) {
-        long bytes = 0;
-        for (RecordBatch batch :
-                MemoryRecords.readableRecords(committed.batches()).batches()) {
-            try (CloseableIterator<Record> stream = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
-                while (stream.hasNext()) {
-                    Record record = stream.next();
-                    if (bytes >= CHUNK_BYTES) {
-                        return record.offset();
-                    }
-                    if (record.offset() >= from) {
-                        records.add(new LogRecord(
-                                record.offset(),
-                                record.timestamp(),
-                                record.key(),
-                                record.value(),
-                                List.of(record.headers())));
-                        bytes += records.getLast().bytes();
-                    }
-                }
-            }
-        }
-        return committed.endOffset();
     }
 
     private long offset(long timestamp) throws IOException {

@@ -11,6 +11,7 @@ import io.barnabas.net.config.LostTopic;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.reverse.rules.Blocked;
 import io.barnabas.net.link.reverse.rules.LogRecord;
+import io.barnabas.net.topic.MemoryLease;
 import io.barnabas.net.topic.RecordWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,21 +35,40 @@ final class LostWriter {
         this.broker = broker;
     }
 
-    /** Appends records at their offsets, which must be consecutive, and returns when the leader has committed that range. */
-    void append(TopicInfo original, int partition, List<LogRecord> records) throws IOException {
+    /**
+     * Appends records at their offsets, which must be consecutive, and returns when the leader has committed that range.
+     *
+     * @param source the partition of the original topic that has the records
+     */
+    void append(TopicInfo original, FetchedLog source, List<LogRecord> records) throws IOException {
         TopicInfo lost = require(original);
-        MemoryRecords plain = batch(records, Compression.NONE);
-        // A record above the limit was compressed in the original too.
-        MemoryRecords batch = plain.sizeInBytes()
-                        > LostTopic.maxBatchBytes(broker.nodeSettings().inForce())
-                ? batch(records, Compression.zstd().build())
-                : plain;
-        Waiting.forFirstLeader(() -> Waiting.of(
-                new RecordWriter(broker).write(Optional.empty(), lost, partition, batch),
-                "records cannot be saved to " + lost.name() + ":" + partition));
+        int partition = source.partition().partition();
+        int maxBytes = LostTopic.maxBatchBytes(broker.nodeSettings().inForce());
+        try (MemoryLease lease = new MemoryLease(broker.recordMemory().writing())) {
+            ByteBuffer bytes;
+            if (records.stream().noneMatch(LongFields::isShortened)) {
+                ByteBuffer plain = batch(records, Compression.NONE);
+                // A record above the limit was compressed in the original too.
+                bytes = plain.remaining() > maxBytes
+                        ? batch(records, Compression.zstd().build())
+                        : plain;
+            } else if (records.size() == 1) {
+                LongRecordBatch alone = new LongRecordBatch(records.getFirst(), maxBytes);
+                lease.renew(RecordWriter.COPIES * Math.min(alone.plainBytes(), maxBytes));
+                bytes = source.readWhole(
+                        records.getFirst().original().orElseThrow().offset(), alone::build);
+            } else {
+                throw new IllegalArgumentException("a record with a shortened field must be saved alone");
+            }
+            MemoryRecords batch = MemoryRecords.readableRecords(
+                    BatchHeader.parse(bytes, 0).copied(bytes, records.getLast().offset()));
+            Waiting.forFirstLeader(() -> Waiting.of(
+                    new RecordWriter(broker).write(Optional.empty(), lost, partition, batch),
+                    "records cannot be saved to " + lost.name() + ":" + partition));
+        }
     }
 
-    private static MemoryRecords batch(List<LogRecord> records, Compression compression) {
+    private static ByteBuffer batch(List<LogRecord> records, Compression compression) {
         SimpleRecord[] all = records.stream()
                 .map(record -> new SimpleRecord(
                         record.timestamp(),
@@ -56,10 +76,8 @@ final class LostWriter {
                         record.value(),
                         record.headers().toArray(Header[]::new)))
                 .toArray(SimpleRecord[]::new);
-        ByteBuffer bytes = MemoryRecords.withRecords(records.getFirst().offset(), compression, all)
+        return MemoryRecords.withRecords(records.getFirst().offset(), compression, all)
                 .buffer();
-        return MemoryRecords.readableRecords(
-                BatchHeader.parse(bytes, 0).copied(bytes, records.getLast().offset()));
     }
 
     /** Returns the lost topic, with as many partitions as the original and with settings that keep every record. */

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.net.client.BoundedClients;
 import io.barnabas.net.client.KafkaConnection;
 import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.kafka.RecordMemory;
 import io.barnabas.net.link.report.LinkProblem;
 import io.barnabas.net.link.reverse.rules.Blocked;
 import io.barnabas.net.link.reverse.rules.Log;
@@ -102,11 +103,11 @@ final class NewPrimary implements AutoCloseable {
     }
 
     /** Returns a partition of one of the {@link #topics}. */
-    Log log(TopicPartition partition) {
+    Log log(TopicPartition partition, RecordMemory memory) {
         TopicDescription topic = requireNonNull(descriptions.get(partition.topic()));
         Node leader = topic.partitions().get(partition.partition()).leader();
         return new FetchedLog(
-                "the new primary", new TopicIdPartition(topic.topicId(), partition), (version, request) -> {
+                "the new primary", new TopicIdPartition(topic.topicId(), partition), memory, (version, request) -> {
                     if (leader == null || leader.isEmpty()) {
                         throw new Blocked(ReverseMachine.name(partition) + " has no leader on the new primary");
                     }

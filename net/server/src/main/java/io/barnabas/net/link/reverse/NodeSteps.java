@@ -61,7 +61,9 @@ final class NodeSteps implements ReverseSteps {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeSteps.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final long BATCH_BYTES = 512 << 10;
+
+    /** A record with a shortened field is larger, and so is saved alone. */
+    private static final long BATCH_BYTES = LongFields.MAX_BYTES;
 
     /** The partitions that are read at the same time. Each holds up to four chunks of records. */
     private static final int THREADS = 4;
@@ -138,9 +140,9 @@ final class NodeSteps implements ReverseSteps {
         return local(topic(partition), partition.partition());
     }
 
-    private Log local(TopicInfo topic, int partition) {
+    private FetchedLog local(TopicInfo topic, int partition) {
         TopicIdPartition id = new TopicIdPartition(ReversePlan.kafkaId(topic.id()), partition, topic.name());
-        return new FetchedLog("the old cluster", id, (version, request) -> {
+        return new FetchedLog("the old cluster", id, broker.recordMemory(), (version, request) -> {
             NodeInfo leader = leader(topic, partition);
             return Waiting.of(
                     broker.peers().ask(leader, version, request, TIMEOUT), "node " + leader.id() + " does not respond");
@@ -149,7 +151,7 @@ final class NodeSteps implements ReverseSteps {
 
     @Override
     public Log primary(TopicPartition partition) {
-        return primary.log(partition);
+        return primary.log(partition, broker.recordMemory());
     }
 
     @Override
@@ -181,7 +183,8 @@ final class NodeSteps implements ReverseSteps {
 
     @Override
     public void appendLost(TopicPartition partition, List<LogRecord> records) throws IOException {
-        lostWriter.append(topic(partition), partition.partition(), records);
+        TopicInfo topic = topic(partition);
+        lostWriter.append(topic, local(topic, partition.partition()), records);
         records.forEach(record -> meter.savedBytes().add(record.bytes()));
     }
 

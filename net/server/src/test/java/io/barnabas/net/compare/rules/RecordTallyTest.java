@@ -62,13 +62,15 @@ class RecordTallyTest {
     @Test
     void batchesCountAsTheirRecordsInTheRange() {
         RecordTally tally = new RecordTally(new Range(8, 9, false));
-        tally.addBatches(MemoryRecords.withRecords(
-                        7,
-                        Compression.gzip().build(),
-                        Stream.of("x", "y", "z")
-                                .map(value -> new SimpleRecord(5, "k".getBytes(UTF_8), value.getBytes(UTF_8)))
-                                .toArray(SimpleRecord[]::new))
-                .buffer());
+        addBatches(
+                tally,
+                MemoryRecords.withRecords(
+                                7,
+                                Compression.gzip().build(),
+                                Stream.of("x", "y", "z")
+                                        .map(value -> new SimpleRecord(5, "k".getBytes(UTF_8), value.getBytes(UTF_8)))
+                                        .toArray(SimpleRecord[]::new))
+                        .buffer());
 
         assertThat(tally.toString()).startsWith("1 with").isEqualTo(tally(PLAIN, List.of(entry(8, 5, "k", "y"))));
     }
@@ -78,10 +80,12 @@ class RecordTallyTest {
         String value = "v".repeat(100_000);
         Header[] headers = {new RecordHeader("é".repeat(20_000), null), new RecordHeader("h", new byte[30_000])};
         RecordTally tally = new RecordTally(COMPACTED);
-        tally.addBatches(MemoryRecords.withRecords(
-                        Compression.gzip().build(),
-                        new SimpleRecord(5, "k".getBytes(UTF_8), value.getBytes(UTF_8), headers))
-                .buffer());
+        addBatches(
+                tally,
+                MemoryRecords.withRecords(
+                                Compression.gzip().build(),
+                                new SimpleRecord(5, "k".getBytes(UTF_8), value.getBytes(UTF_8), headers))
+                        .buffer());
 
         assertThat(tally.toString())
                 .startsWith("1 ")
@@ -140,5 +144,9 @@ class RecordTallyTest {
         assertThat(source.count()).isBetween(400L, 1_000L);
         assertThat(compacted).hasToString(source.toString());
         assertThat(incomplete.toString()).isNotEqualTo(source.toString());
+    }
+
+    private static void addBatches(RecordTally tally, ByteBuffer batches) {
+        RecordTally.Entry.forEach(batches, tally.range().to(), tally::add);
     }
 }
