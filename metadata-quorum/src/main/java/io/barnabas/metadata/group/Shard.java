@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.group.GroupSummary;
 import io.barnabas.metadata.rules.group.Step;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.limit.StateLimit;
 import io.barnabas.metadata.rules.transaction.TransactionEnding;
 import io.barnabas.metadata.rules.transaction.TransactionMachine;
 import io.barnabas.metadata.rules.transaction.TransactionRecord;
@@ -138,7 +139,8 @@ final class Shard {
     long ask(TransactionRequest request, CompletableFuture<TransactionResponse> answer, Moment moment) {
         long ticket = tickets++;
         askedOfTransactions.put(ticket, answer);
-        onceLoaded(loaded -> budget.admit(number, loaded.transactions().growth(request))
+        boolean isEssential = !(request instanceof TransactionRequest.Begin);
+        onceLoaded(loaded -> budget.admit(number, loaded.transactions().growth(request), isEssential)
                 .ifPresentOrElse(
                         refusal -> answer(
                                 askedOfTransactions.remove(ticket),
@@ -169,7 +171,10 @@ final class Shard {
     }
 
     private void serve(GroupRequest request, long ticket, GroupMachine groups, Moment moment) {
-        Optional<String> refusal = budget.admit(number, groups.growth(request));
+        Map<StateLimit, Long> growth = groups.growth(request);
+        // A consumer that restarts is a new member of an existing group.
+        boolean isEssential = growth.containsKey(StateLimit.MEMBERS) && growth.getOrDefault(StateLimit.GROUPS, 0L) == 0;
+        Optional<String> refusal = budget.admit(number, growth, isEssential);
         if (refusal.isPresent()) {
             answer(askedOfGroups.remove(ticket), new GroupResponse.Failed(GroupError.POLICY_VIOLATION, refusal.get()));
             return;

@@ -42,13 +42,15 @@ final class ShardBudget {
         report();
     }
 
-    /** Adds a growth to a measured shard, or returns why it is refused. */
-    Optional<String> admit(int shard, Map<StateLimit, Long> growth) {
+    /**
+     * Adds a growth to a measured shard, or returns why it is refused.
+     *
+     * @param isEssential whether existing clients need it, so that it may use a reserve above the limits
+     */
+    Optional<String> admit(int shard, Map<StateLimit, Long> growth, boolean isEssential) {
         if (growth.isEmpty()) {
             return Optional.empty();
         }
-        // A consumer that restarts is a new member of an existing group.
-        boolean isEssential = growth.containsKey(StateLimit.MEMBERS) && growth.getOrDefault(StateLimit.GROUPS, 0L) == 0;
         for (Map.Entry<StateLimit, Long> more : growth.entrySet()) {
             budget.report(more.getKey(), total(more.getKey()));
             Optional<String> refusal = budget.refusal(new Growth(more.getKey(), more.getValue(), isEssential));

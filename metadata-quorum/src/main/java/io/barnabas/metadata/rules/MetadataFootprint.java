@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.metadata.rules.limit.StateLimit;
+import io.barnabas.metadata.rules.limit.StateSizes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,7 @@ public final class MetadataFootprint {
         return Map.of(StateLimit.TOPICS, topics, StateLimit.ACCESS, access, StateLimit.SETTINGS, settings);
     }
 
-    /** Returns the size of the new entries of a command; empty when it only changes or removes entries. */
+    /** Returns the size of the new entries of a command, or the growth of large settings; empty when it needs no room. */
     public static Optional<Growth> growth(MetadataImage image, MetadataCommand command) {
         Security security = image.security();
         return switch (command) {
@@ -101,10 +102,22 @@ public final class MetadataFootprint {
                                 .mapToLong(change -> quota(change.entity()))
                                 .sum());
             case MetadataCommand.AlterConfigs alter
+            when alter.resource() instanceof ConfigResource.Topic(String name) ->
+                image.topic(name).flatMap(topic -> altering(StateLimit.TOPICS, topic.configs(), alter));
+            case MetadataCommand.AlterConfigs alter
             when !alter.set().isEmpty() && !image.configs().containsKey(alter.resource()) ->
                 growth(StateLimit.SETTINGS, resource(alter.resource(), alter.set()));
+            case MetadataCommand.AlterConfigs alter
+            when resource(alter.resource(), Map.of()) > 0 ->
+                altering(StateLimit.SETTINGS, image.configs().getOrDefault(alter.resource(), Map.of()), alter);
             default -> Optional.empty();
         };
+    }
+
+    private static Optional<Growth> altering(
+            StateLimit kind, Map<String, String> present, MetadataCommand.AlterConfigs alter) {
+        long bytes = StateSizes.growth(settings(present), settings(MetadataRules.altered(present, alter)));
+        return bytes > 0 ? Optional.of(new Growth(kind, bytes, true)) : Optional.empty();
     }
 
     private static Optional<Growth> growth(StateLimit kind, long bytes) {

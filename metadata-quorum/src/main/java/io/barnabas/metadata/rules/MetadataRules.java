@@ -431,7 +431,7 @@ public final class MetadataRules {
         return image.withConfigs(alter.resource(), altered(present, alter));
     }
 
-    private static Map<String, String> altered(Map<String, String> present, MetadataCommand.AlterConfigs alter) {
+    static Map<String, String> altered(Map<String, String> present, MetadataCommand.AlterConfigs alter) {
         Map<String, String> configs = new HashMap<>(present);
         alter.unset().forEach(configs::remove);
         configs.putAll(alter.set());

@@ -13,7 +13,9 @@ import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.limit.StateLimit;
 import io.barnabas.metadata.rules.limit.StateUsage;
+import io.barnabas.metadata.rules.transaction.Producer;
 import io.barnabas.metadata.rules.transaction.TransactionMachine;
+import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
 import io.barnabas.metadata.rules.transaction.TransactionSettings;
@@ -26,7 +28,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One shard of 64, on a node with a heap of 4 MB. */
 class ShardBudgetTest implements Shard.Moment {
@@ -34,7 +40,8 @@ class ShardBudgetTest implements Shard.Moment {
     private static final UUID TOPIC = new UUID(7, 7);
 
     private final StateBudget budget = new StateBudget(4 << 20, this::image);
-    private final Shard shard = new Shard(3, 1, (_, _, _) -> new CompletableFuture<>(), new ShardBudget(budget));
+    private final CompletableFuture<Void> marked = new CompletableFuture<>();
+    private final Shard shard = new Shard(3, 1, (_, _, _) -> marked, new ShardBudget(budget));
     private long ids;
     private final GroupMachine groups =
             new GroupMachine(() -> GroupSettings.DEFAULT, ShardTest.EMPTY, () -> new UUID(1, ids++));
@@ -132,6 +139,51 @@ class ShardBudgetTest implements Shard.Moment {
         assertThat(begin("new")).isInstanceOf(TransactionResponse.Identity.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"groups", "offsets", "partitions"})
+    void aTransactionStopsGrowingWhileOrdinaryOnesCarryOn(String parts) {
+        load();
+        Producer large = ((TransactionResponse.Identity) begin("large")).producer();
+        Producer small = ((TransactionResponse.Identity) begin("small")).producer();
+        pass(2_000);
+        long idle = usage(StateLimit.TRANSACTIONAL_IDS).bytes();
+        for (int i = 0; i < 1_000; i++) {
+            ask(add(parts, "large", large, i));
+        }
+        assertThat(ask(add(parts, "large", large, 1_000)))
+                .isInstanceOfSatisfying(
+                        TransactionResponse.Failed.class,
+                        failed -> assertThat(failed.message()).contains("transactional ids use"));
+        assertThat(ask(add(parts, "large", large, 0))).isNotInstanceOf(TransactionResponse.Failed.class);
+        assertThat(ask(add(parts, "small", small, 0))).isNotInstanceOf(TransactionResponse.Failed.class);
+
+        ask(new TransactionRequest.End("large", large, true, false));
+        ask(new TransactionRequest.End("small", small, true, false));
+        marked.complete(null);
+        pass(2_000);
+        assertThat(usage(StateLimit.TRANSACTIONAL_IDS).bytes()).isEqualTo(idle);
+    }
+
+    private static TransactionRequest add(String parts, String id, Producer producer, int number) {
+        return switch (parts) {
+            case "groups" -> new TransactionRequest.AddGroup(id, producer, "g" + number);
+            case "offsets" -> new TransactionRequest.CommitOffsets(id, producer, "g" + number, List.of(), true);
+            default ->
+                new TransactionRequest.AddPartitions(
+                        id, producer, Set.of(new TransactionPartition(TOPIC, number)), false);
+        };
+    }
+
+    @Test
+    void aSubscriptionStopsGrowingAndMayStayOrShrink() {
+        load();
+        assertThat(fill(i -> join("g", "m", 100 * i))).contains("group members use");
+        assertThat(ask(join("g", "m", 4_000))).isNotInstanceOf(GroupResponse.Failed.class);
+        assertThat(ask(join("g", "m", 4_000))).isNotInstanceOf(GroupResponse.Failed.class);
+        assertThat(ask(join("g", "m", 1))).isNotInstanceOf(GroupResponse.Failed.class);
+        assertThat(ask(join("g", "m", 50))).isNotInstanceOf(GroupResponse.Failed.class);
+    }
+
     @Test
     void allKindsTogetherHaveALimitFromWhichMembersAreExempt() {
         load();
@@ -179,8 +231,12 @@ class ShardBudgetTest implements Shard.Moment {
     }
 
     private TransactionResponse begin(String id) {
+        return ask(new TransactionRequest.Begin(id, 1_000, Optional.empty()));
+    }
+
+    private TransactionResponse ask(TransactionRequest request) {
         CompletableFuture<TransactionResponse> answer = new CompletableFuture<>();
-        shard.ask(new TransactionRequest.Begin(id, 1_000, Optional.empty()), answer, this);
+        shard.ask(request, answer, this);
         return await(answer);
     }
 
@@ -203,6 +259,10 @@ class ShardBudgetTest implements Shard.Moment {
     }
 
     private static GroupRequest join(String group, String member) {
+        return join(group, member, 1);
+    }
+
+    private static GroupRequest join(String group, String member, int topics) {
         return new GroupRequest.ConsumerHeartbeat(
                 group,
                 member,
@@ -212,7 +272,7 @@ class ShardBudgetTest implements Shard.Moment {
                 "c",
                 "h",
                 OptionalInt.of(10_000),
-                Optional.of(Set.of("t")),
+                Optional.of(IntStream.range(0, topics).mapToObj(i -> "t" + i).collect(Collectors.toSet())),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(Map.of()));
@@ -229,5 +289,7 @@ class ShardBudgetTest implements Shard.Moment {
     }
 
     @Override
-    public void later(Shard of, Runnable step) {}
+    public void later(Shard of, Runnable step) {
+        step.run();
+    }
 }

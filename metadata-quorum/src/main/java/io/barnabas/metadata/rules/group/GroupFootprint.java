@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.group.GroupRequest.Protocol;
 import io.barnabas.metadata.rules.group.streams.StreamsClient;
 import io.barnabas.metadata.rules.group.streams.Topology;
 import io.barnabas.metadata.rules.limit.StateLimit;
+import io.barnabas.metadata.rules.limit.StateSizes;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -54,10 +55,7 @@ final class GroupFootprint {
                 consumer.members().stream()
                         .mapToLong(
                                 member -> member(member.id(), member.declared().clientId())
-                                        + names(member.declared().subscribedTopics())
-                                        + member.classic()
-                                                .map(side -> protocols(side.protocols()))
-                                                .orElse(0L)
+                                        + subscription(member)
                                         + assigned(member.assigned()))
                         .sum();
             case ShareGroup share ->
@@ -73,8 +71,8 @@ final class GroupFootprint {
     }
 
     /**
-     * Returns the size of the entries that a request would add. Requests of existing members add none, and neither do those of
-     * links, which must copy all groups.
+     * Returns the size of the entries that a request would add. Existing members add only the growth of a large
+     * subscription. Links add nothing, since they must copy all groups.
      */
     static Map<StateLimit, Long> growth(GroupRequest request, Optional<Group> group) {
         return switch (request) {
@@ -108,6 +106,22 @@ final class GroupFootprint {
                         group,
                         StateLimit.MEMBERS,
                         streamsMember(beat.client()) + topology(beat.topology().get()));
+            case GroupRequest.Join join ->
+                resubscribing(group, join.memberId(), join.groupInstanceId(), protocols(join.protocols()));
+            case GroupRequest.ConsumerHeartbeat beat
+            when beat.subscribedTopics().isPresent() && !ConsumerHeartbeats.leaves(beat) ->
+                resubscribing(
+                        group,
+                        beat.memberId(),
+                        beat.groupInstanceId(),
+                        names(beat.subscribedTopics().get()));
+            case GroupRequest.ShareHeartbeat beat
+            when beat.subscribedTopics().isPresent() && beat.memberEpoch() >= 0 ->
+                resubscribing(
+                        group,
+                        beat.memberId(),
+                        Optional.empty(),
+                        names(beat.subscribedTopics().get()));
             case GroupRequest.CommitOffsets commit
             when group.isEmpty() && commit.generationOrEpoch() < 0 -> Map.of(StateLimit.GROUPS, group(request.group()));
             case GroupRequest.CommitInTransaction commit
@@ -136,24 +150,41 @@ final class GroupFootprint {
         return new EnumMap<>(Map.of(StateLimit.GROUPS, group.isEmpty() ? group(request.group()) : 0, kind, bytes));
     }
 
+    private static Map<StateLimit, Long> resubscribing(
+            Optional<Group> group, String memberId, Optional<String> instanceId, long bytes) {
+        return subscription(group, memberId, instanceId)
+                .map(before -> Map.of(StateLimit.MEMBERS, StateSizes.growth(before, bytes)))
+                .orElse(Map.of());
+    }
+
     private static boolean isNew(Optional<Group> group, String memberId, Optional<String> instanceId) {
-        return group.map(known -> switch (known) {
-                    case ClassicGroup classic ->
-                        classic.roster()
-                                .find(memberId)
-                                .or(() -> instanceId.flatMap(classic.roster()::findStatic))
-                                .isEmpty();
-                    case ConsumerGroup consumer ->
-                        consumer.member(memberId)
-                                .or(() -> instanceId.flatMap(consumer::memberByInstance))
-                                .isEmpty();
-                    case ShareGroup share -> !share.members().containsKey(memberId);
-                    case StreamsGroup streams ->
-                        streams.member(memberId)
-                                .or(() -> streams.memberByInstance(instanceId))
-                                .isEmpty();
-                })
-                .orElse(true);
+        return subscription(group, memberId, instanceId).isEmpty();
+    }
+
+    /** Returns the size of a member's subscription; empty when the member is unknown. */
+    private static Optional<Long> subscription(Optional<Group> group, String memberId, Optional<String> instanceId) {
+        return group.flatMap(known -> switch (known) {
+            case ClassicGroup classic ->
+                classic.roster()
+                        .find(memberId)
+                        .or(() -> instanceId.flatMap(classic.roster()::findStatic))
+                        .map(member -> protocols(member.protocols()));
+            case ConsumerGroup consumer ->
+                consumer.member(memberId)
+                        .or(() -> instanceId.flatMap(consumer::memberByInstance))
+                        .map(GroupFootprint::subscription);
+            case ShareGroup share ->
+                Optional.ofNullable(share.members().get(memberId)).map(member -> names(member.subscribedTopics()));
+            case StreamsGroup streams ->
+                streams.member(memberId)
+                        .or(() -> streams.memberByInstance(instanceId))
+                        .map(_ -> 0L);
+        });
+    }
+
+    private static long subscription(ConsumerMember member) {
+        return names(member.declared().subscribedTopics())
+                + member.classic().map(side -> protocols(side.protocols())).orElse(0L);
     }
 
     private static boolean isShared(Optional<Group> group, String topic, int partition) {

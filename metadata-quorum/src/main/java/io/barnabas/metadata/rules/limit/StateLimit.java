@@ -10,7 +10,10 @@ public enum StateLimit {
     GROUPS("groups", 10, "Delete unused groups or lower offsets.retention.minutes"),
     MEMBERS("group members", 6, "Stop unused consumers"),
     SHARED_PARTITIONS("partitions of share groups", 2, "Delete unused share groups"),
-    TRANSACTIONAL_IDS("transactional ids", 14, "Reuse transactional ids or lower transactional.id.expiration.ms"),
+    TRANSACTIONAL_IDS(
+            "transactional ids",
+            14,
+            "End large open transactions, reuse transactional ids or lower transactional.id.expiration.ms"),
     SCHEMAS("schemas", 12.5, "Delete unused schemas permanently");
 
     private final String noun;

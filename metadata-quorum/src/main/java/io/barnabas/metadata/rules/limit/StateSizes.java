@@ -8,6 +8,7 @@ import java.util.Optional;
 public final class StateSizes {
 
     private static final int RESERVE_PERCENT = 5;
+    private static final long ORDINARY_CONTENT_BYTES = 8 << 10;
 
     private final long heapBytes;
     private final long[] used = new long[StateLimit.values().length];
@@ -15,6 +16,14 @@ public final class StateSizes {
 
     public StateSizes(long heapBytes) {
         this.heapBytes = heapBytes;
+    }
+
+    /**
+     * Returns the growth for which an existing entry needs room when its content changes. Content of an ordinary size needs none,
+     * so that existing clients carry on above a limit.
+     */
+    public static long growth(long bytesBefore, long bytesAfter) {
+        return bytesAfter <= ORDINARY_CONTENT_BYTES ? 0 : Math.max(0, bytesAfter - bytesBefore);
     }
 
     public void set(StateLimit kind, long bytes) {

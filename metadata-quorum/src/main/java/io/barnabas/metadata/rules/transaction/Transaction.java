@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules.transaction;
 
 import io.barnabas.metadata.rules.transaction.TransactionRecord.State;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Optional;
@@ -10,9 +11,13 @@ import java.util.Set;
 /** A transactional id with the transaction that is under way, if there is one. */
 final class Transaction {
 
-    private final Set<TransactionPartition> partitions = new HashSet<>();
-    private final Set<String> groups = new HashSet<>();
+    /** The heap for a partition or a group of a transaction, without the characters of a name. */
+    static final long PART_BYTES = 100;
+
     private final Deque<Waiting> waiting = new ArrayDeque<>(0);
+    private Set<TransactionPartition> partitions = new HashSet<>();
+    private Set<String> groups = new HashSet<>();
+    private long groupBytes;
     private State state;
     /** Whether the producer has sent a request of its next transaction, of which no record is written so far. */
     private boolean isNextAsked;
@@ -45,8 +50,10 @@ final class Transaction {
         isNextAsked &= state.phase().isEnding();
         state = next;
         if (next.phase() != TransactionPhase.ONGOING && !next.phase().isEnding()) {
-            partitions.clear();
-            groups.clear();
+            // A set that is only cleared keeps its table.
+            partitions = new HashSet<>();
+            groups = new HashSet<>();
+            groupBytes = 0;
         }
     }
 
@@ -55,7 +62,22 @@ final class Transaction {
     }
 
     Set<String> groups() {
-        return groups;
+        return Collections.unmodifiableSet(groups);
+    }
+
+    void addGroup(String group) {
+        groupBytes += growth(group);
+        groups.add(group);
+    }
+
+    /** Estimates the heap that adding a group would take. */
+    long growth(String group) {
+        return groups.contains(group) ? 0 : PART_BYTES + 2L * group.length();
+    }
+
+    /** Estimates the heap that the partitions and groups take. */
+    long contentBytes() {
+        return PART_BYTES * partitions.size() + groupBytes;
     }
 
     boolean isNextAsked() {

@@ -3,6 +3,7 @@ package io.barnabas.metadata.rules.transaction;
 import io.barnabas.metadata.rules.group.GroupError;
 import io.barnabas.metadata.rules.group.GroupRecord;
 import io.barnabas.metadata.rules.limit.StateLimit;
+import io.barnabas.metadata.rules.limit.StateSizes;
 import io.barnabas.metadata.rules.transaction.TransactionRecord.State;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,7 +77,7 @@ public final class TransactionMachine {
             case TransactionRecord.PartitionsAdded added ->
                 replayed(added.transactionalId()).partitions().addAll(added.partitions());
             case TransactionRecord.GroupAdded added ->
-                replayed(added.transactionalId()).groups().add(added.group());
+                replayed(added.transactionalId()).addGroup(added.group());
             case TransactionRecord.Forgotten forgotten -> byId.remove(forgotten.transactionalId());
             case TransactionRecord.OffsetPending pending -> {}
             case TransactionRecord.OffsetsDecided decided -> {}
@@ -99,7 +100,7 @@ public final class TransactionMachine {
                 out.end(transaction.ending());
             }
             watch(transaction);
-            footprint += footprint(transaction.id());
+            footprint += footprint(transaction.id()) + transaction.contentBytes();
         }
         return out.build();
     }
@@ -298,6 +299,7 @@ public final class TransactionMachine {
         missing.removeAll(transaction.partitions());
         if (!add.onlyVerify() && !missing.isEmpty()) {
             open(transaction, out);
+            footprint += Transaction.PART_BYTES * missing.size();
             transaction.partitions().addAll(missing);
             out.write(new TransactionRecord.PartitionsAdded(transaction.id(), Set.copyOf(missing)));
         }
@@ -307,7 +309,8 @@ public final class TransactionMachine {
     private void addGroup(Transaction transaction, String group, TransactionStep.Builder out) {
         if (!transaction.groups().contains(group)) {
             open(transaction, out);
-            transaction.groups().add(group);
+            footprint += transaction.growth(group);
+            transaction.addGroup(group);
             out.write(new TransactionRecord.GroupAdded(transaction.id(), group));
         }
     }
@@ -484,7 +487,9 @@ public final class TransactionMachine {
     }
 
     private void become(Transaction transaction, State next, TransactionStep.Builder out) {
+        footprint -= transaction.contentBytes();
         transaction.become(next);
+        footprint += transaction.contentBytes();
         out.write(next);
         watch(transaction);
     }
@@ -553,7 +558,7 @@ public final class TransactionMachine {
         }
     }
 
-    /** Estimates the heap that the transactional ids take. */
+    /** Estimates the heap that the transactional ids and their transactions take. */
     public long footprint() {
         return footprint;
     }
@@ -562,11 +567,32 @@ public final class TransactionMachine {
         return ID_BYTES + 2L * id.length();
     }
 
-    /** Estimates the heap for the transactional id that a request would add. */
+    /** Estimates the heap for the transactional id that a request would add, or for the growth of a large transaction. */
     public Map<StateLimit, Long> growth(TransactionRequest request) {
-        return request instanceof TransactionRequest.Begin && !byId.containsKey(request.transactionalId())
-                ? Map.of(StateLimit.TRANSACTIONAL_IDS, footprint(request.transactionalId()))
-                : Map.of();
+        Transaction known = byId.get(request.transactionalId());
+        long bytes;
+        if (known == null) {
+            bytes = request instanceof TransactionRequest.Begin ? footprint(request.transactionalId()) : 0;
+        } else {
+            long before = known.phase() == TransactionPhase.ONGOING ? known.contentBytes() : 0;
+            bytes = StateSizes.growth(before, before + addedBytes(request, known));
+        }
+        return bytes == 0 ? Map.of() : Map.of(StateLimit.TRANSACTIONAL_IDS, bytes);
+    }
+
+    private static long addedBytes(TransactionRequest request, Transaction to) {
+        return switch (request) {
+            case TransactionRequest.AddPartitions add
+            when !add.onlyVerify() && add.producer().equals(to.producer()) ->
+                Transaction.PART_BYTES
+                        * add.partitions().stream()
+                                .filter(partition -> !to.partitions().contains(partition))
+                                .count();
+            case TransactionRequest.AddGroup add when add.producer().equals(to.producer()) -> to.growth(add.group());
+            case TransactionRequest.CommitOffsets commit
+            when commit.addsGroup() && commit.producer().equals(to.producer()) -> to.growth(commit.group());
+            default -> 0;
+        };
     }
 
     /** Returns all transactional ids, in no order. */

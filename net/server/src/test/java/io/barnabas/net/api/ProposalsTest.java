@@ -82,6 +82,20 @@ class ProposalsTest {
     }
 
     @Test
+    void theSettingsOfExistingEntriesStopGrowing() {
+        cluster.leaderlessTopic("t", 1, 1);
+        cluster.heap(1 << 20);
+        for (ConfigResource resource : List.of(new ConfigResource.ClientMetrics("m"), new ConfigResource.Topic("t"))) {
+            Function<Integer, Errors> set = length ->
+                    propose(new MetadataCommand.AlterConfigs(resource, Map.of("list", "x".repeat(length)), List.of()));
+            assertThat(set.apply(1)).isEqualTo(Errors.NONE);
+            assertThat(set.apply(30_000)).isEqualTo(Errors.NONE);
+            assertThat(set.apply(500_000)).isEqualTo(Errors.POLICY_VIOLATION);
+            assertThat(set.apply(20_000)).isEqualTo(Errors.NONE);
+        }
+    }
+
+    @Test
     void commandsInFlightCount() {
         cluster.heap(1 << 20);
         StateBudget budget = cluster.budget();
