@@ -5,9 +5,11 @@ import io.barnabas.net.metrics.GroupLagReader.Lags;
 import io.barnabas.net.metrics.GroupLagReader.Position;
 import java.io.IOException;
 import java.io.Writer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -57,9 +59,14 @@ public final class GroupMetrics {
         header(out, metric);
         for (Group group : lags.groups()) {
             Map<String, Long> sums = new TreeMap<>();
+            Set<String> unknown = new HashSet<>();
             for (Position position : group.positions()) {
-                sums.merge(position.partition().topic(), value.apply(position).orElse(0), Long::sum);
+                String topic = position.partition().topic();
+                value.apply(position)
+                        .ifPresentOrElse(known -> sums.merge(topic, known, Long::sum), () -> unknown.add(topic));
             }
+            // A partial sum would understate the lag.
+            sums.keySet().removeAll(unknown);
             for (Map.Entry<String, Long> sum : sums.entrySet()) {
                 out.write(start(metric, group));
                 label(out, "topic", sum.getKey());

@@ -13,8 +13,10 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,20 @@ class GroupMetricsTest {
         new GroupMetrics(new GroupLagReader(broker).read(), true).write(text);
 
         assertThat(text.toString()).endsWith(expected.toString(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void aTopicWithAnUnknownEndHasNoSumOfLags() throws IOException, InterruptedException {
+        commit("g", 1);
+        Lags lags =
+                new Lags(new GroupLagReader(broker).read().groups(), Map.of(new TopicPartition("orders", 0), 5L), true);
+
+        StringWriter text = new StringWriter();
+        new GroupMetrics(lags, true).write(text);
+
+        assertThat(text.toString())
+                .contains("lag{consumergroup=\"g\",partition=\"0\",topic=\"orders\"} 4.0", "offset_sum{")
+                .doesNotContain("lag_sum{");
     }
 
     @Test
