@@ -212,7 +212,8 @@ final class LinkSync {
         boolean isComplete = false;
         try {
             work.accept(round);
-            isComplete = round.delays().list().stream().noneMatch(delay -> delay.kind() == Kind.SOURCE_UNREACHABLE);
+            isComplete = round.delays().list().stream()
+                    .noneMatch(delay -> delay.kind() == Kind.SOURCE_UNREACHABLE || delay.kind() == Kind.OTHER);
         } catch (RuntimeException e) {
             if (!(e instanceof ClusterException answer && answer.isCausedBy(UnknownTopicOrPartitionException.class))) {
                 fail(task, e);

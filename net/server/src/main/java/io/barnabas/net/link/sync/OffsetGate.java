@@ -4,15 +4,15 @@ import io.barnabas.net.compare.rules.Item;
 import io.barnabas.net.kafka.PartitionEnds;
 import io.barnabas.net.link.report.LinkProblem;
 import io.barnabas.net.link.sync.rules.MirrorEnds;
-import io.barnabas.net.link.sync.rules.OffsetPlan.Position;
 import io.barnabas.net.link.sync.rules.OffsetPlan.Sides;
 import io.barnabas.net.link.sync.rules.OffsetSnapshots;
 import io.barnabas.net.link.sync.rules.OffsetSnapshots.Snapshot;
-import java.util.HashMap;
+import io.barnabas.net.link.sync.rules.PackedOffsets;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -36,23 +36,30 @@ final class OffsetGate {
         return passedNs;
     }
 
-    /** Lowers the source's side of the groups, which was read from {@code atNs} to {@code readNs}, to the offsets that are safe. */
-    void holdBack(Round round, long atNs, long readNs, Map<Item, Sides> groups, MirrorEnds here) {
-        Map<Item, Map<TopicPartition, Position>> positions = new HashMap<>();
-        groups.forEach((group, sides) -> positions.put(group, Map.copyOf(sides.source())));
-        Snapshot now = new Snapshot(
-                atNs, readNs, positions, ahead(groups, Map.of()).isEmpty() ? Map.of() : sourceEnds(round, here));
-        Optional<Snapshot> passed = snapshots.next(now, here);
-        passedNs = passed.map(Snapshot::atNs).or(this::passedNs);
+    /**
+     * The source's offsets that differ from the standby's, as read from {@code atNs} to {@code readNs}.
+     *
+     * @param isComplete whether all groups were read
+     * @param ahead the partitions on which any of them is new, or beyond the standby's
+     */
+    record Read(long atNs, long readNs, PackedOffsets groups, boolean isComplete, Set<TopicPartition> ahead) {}
 
-        Map<Item, Map<TopicPartition, Position>> safe =
-                passed.map(Snapshot::groups).orElse(Map.of());
-        Map<TopicPartition, Long> starts =
-                Standby.await(new PartitionEnds(standby.broker()).starts(ahead(groups, safe)));
-        groups.forEach((group, sides) -> OffsetSnapshots.holdBack(sides, safe.getOrDefault(group, Map.of()), starts));
+    /** Decides once for all groups. Returns the action that lowers the source's side of a group to the offsets that are safe. */
+    BiConsumer<Item, Sides> holdBack(Round round, Read read, MirrorEnds here) {
+        Snapshot now = new Snapshot(
+                read.atNs(),
+                read.readNs(),
+                read.groups(),
+                read.isComplete(),
+                read.ahead().isEmpty() ? Map.of() : sourceEnds(round, here));
+        Optional<Snapshot> passed = snapshots.next(now, here);
+        passedNs = passed.filter(Snapshot::isComplete).map(Snapshot::atNs).or(this::passedNs);
+
+        PackedOffsets safe = passed.map(Snapshot::groups).orElseGet(PackedOffsets::new);
+        Map<TopicPartition, Long> starts = Standby.await(new PartitionEnds(standby.broker()).starts(read.ahead()));
 
         // A drain waits for missing records by itself, but has to repeat a round that could not compare the ends.
-        Set<TopicPartition> compared = here.verifiedAfter(readNs).keySet();
+        Set<TopicPartition> compared = here.verifiedAfter(read.readNs()).keySet();
         for (TopicPartition id : now.behind(here)) {
             if (round.isRequested()
                     && (!compared.contains(id) || now.ends().getOrDefault(id, 0L) == OffsetSnapshots.UNKNOWN_END)) {
@@ -64,13 +71,7 @@ final class OffsetGate {
                                 "Check their leaders.");
             }
         }
-    }
-
-    private static Set<TopicPartition> ahead(Map<Item, Sides> groups, Map<Item, Map<TopicPartition, Position>> safe) {
-        Set<TopicPartition> ahead = new HashSet<>();
-        groups.forEach(
-                (group, sides) -> ahead.addAll(OffsetSnapshots.ahead(sides, safe.getOrDefault(group, Map.of()))));
-        return ahead;
+        return (group, sides) -> OffsetSnapshots.holdBack(sides, safe.of(group), starts);
     }
 
     /** Includes the topics and partitions that are too new to have a mirror. */

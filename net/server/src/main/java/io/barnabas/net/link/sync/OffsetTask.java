@@ -16,10 +16,11 @@ import io.barnabas.net.link.sync.rules.MirrorEnds;
 import io.barnabas.net.link.sync.rules.OffsetPlan;
 import io.barnabas.net.link.sync.rules.OffsetPlan.Position;
 import io.barnabas.net.link.sync.rules.OffsetPlan.Sides;
+import io.barnabas.net.link.sync.rules.OffsetSnapshots;
+import io.barnabas.net.link.sync.rules.PackedOffsets;
 import io.barnabas.net.mirror.SourceGroups;
 import io.barnabas.net.mirror.rules.Origin;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -39,8 +40,16 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
 
-/** One round of mirroring the offsets of consumer groups and Streams groups, and the start offsets of share groups. */
+/**
+ * One round of mirroring the offsets of consumer groups and Streams groups, and the start offsets of share groups. It reads the
+ * groups in pages and keeps those that differ, has the {@link OffsetGate} decide once for all of them, and writes them in pages.
+ */
 final class OffsetTask {
+
+    /** The limit for the groups that differ. The gate keeps those of one earlier round too. */
+    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
+    private static final int MAX_REMOVALS = 50_000;
 
     private final Standby standby;
     private final Round round;
@@ -51,6 +60,14 @@ final class OffsetTask {
     /** The groups that the link is to own after this round. */
     private final Set<Item> owning = new HashSet<>();
 
+    private final PackedOffsets differing = new PackedOffsets();
+    private final Set<TopicPartition> ahead = new HashSet<>();
+    private final Set<Removal> removals = new HashSet<>();
+    private final long expiringBeforeMs;
+    private boolean hasOutdated;
+
+    private record Removal(Item group, TopicPartition id) {}
+
     OffsetTask(Standby standby, Round round) {
         this.standby = standby;
         this.round = round;
@@ -59,32 +76,33 @@ final class OffsetTask {
         ItemKind.GROUP_OFFSETS.names(link.items()).forEach(id -> owned.add(Item.group(id, false)));
         ItemKind.SHARE_OFFSETS.names(link.items()).forEach(id -> owned.add(Item.group(id, true)));
         owning.addAll(owned);
+        this.expiringBeforeMs = System.currentTimeMillis()
+                - TimeUnit.MINUTES.toMillis(GroupConfigs.OFFSETS_RETENTION_MINUTES.in(
+                                standby.broker().nodeSettings().inForce()))
+                        / 2;
     }
 
     void run(OffsetGate gate) {
         long atNs = System.nanoTime();
-        long expiringBeforeMs = System.currentTimeMillis()
-                - TimeUnit.MINUTES.toMillis(GroupConfigs.OFFSETS_RETENTION_MINUTES.in(
-                                standby.broker().nodeSettings().inForce()))
-                        / 2;
-        Map<Item, Sides> groups = new HashMap<>();
-        read().forEach((group, positions) -> groups.put(group, sides(group, positions, expiringBeforeMs)));
+        boolean isComplete = readAll();
         long readNs = System.nanoTime();
-        groups.forEach((group, sides) -> {
-            if (sides.source().isEmpty() && sides.here().isEmpty()) {
-                owning.remove(group);
-            }
-        });
-        leaveOutOtherTopics(groups);
-        leaveOutHeldRemovals(groups);
-        MirrorEnds ends = ends(groups.values(), readNs);
-        leaveOut(groups.values(), ends.diverged()::contains);
-        gate.holdBack(round, atNs, readNs, groups, ends);
+        leaveOutHeldRemovals();
+        MirrorEnds ends = hasOutdated ? ends(readNs) : MirrorEnds.NONE;
+        PackedOffsets source = differing.without(ends.diverged()::contains);
+        ahead.removeAll(ends.diverged());
+        removals.removeIf(removal -> ends.diverged().contains(removal.id()));
+        BiConsumer<Item, Sides> holdBack =
+                gate.holdBack(round, new OffsetGate.Read(atNs, readNs, source, isComplete, ahead), ends);
         OffsetRequests requests = new OffsetRequests(standby, mirrors);
-        for (List<Item> batch : Standby.batches(groups.keySet())) {
+        for (List<Item> batch : Standby.batches(source.groups())) {
             Map<Item, CompletableFuture<Errors>> writes = new HashMap<>();
             for (Item group : batch) {
-                Sides sides = requireNonNull(groups.get(group));
+                Sides sides = sides(group, source.of(group));
+                // Any other offset that the source lacks was left out or is held.
+                sides.here()
+                        .keySet()
+                        .removeIf(id -> !sides.source().containsKey(id) && !removals.contains(new Removal(group, id)));
+                holdBack.accept(group, sides);
                 OffsetPlan plan = OffsetPlan.of(sides, ends.verified());
                 plan.waiting().forEach(id -> reportWaiting(id, ends));
                 if (!plan.isEmpty()) {
@@ -98,8 +116,56 @@ final class OffsetTask {
         standby.own(keys(owning, owned), keys(owned, owning));
     }
 
-    /** Also asks for the link's groups that are not listed: a listing leaves out what this user may not see, without an error. */
-    private Map<Item, Map<TopicPartition, OffsetAndMetadata>> read() {
+    /** Returns false if it ends at the limit. The groups that this round makes equal leave room in the next one. */
+    private boolean readAll() {
+        for (List<Item> page : Standby.batches(list())) {
+            if (differing.bytes() > MAX_BYTES) {
+                round.delays()
+                        .add(new LinkProblem(
+                                Kind.OTHER,
+                                "The group offsets that differ from the source's exceed the limit of "
+                                        + (MAX_BYTES >> 20) + " MB for one round, so some groups are not up to date.",
+                                "If this lasts, raise -Xmx in conf/jvm.options on all nodes."));
+                return false;
+            }
+            Map<Item, Sides> groups = new HashMap<>();
+            read(page).forEach((group, committed) -> {
+                Sides sides = sides(group, positions(committed));
+                if (sides.source().isEmpty() && sides.here().isEmpty()) {
+                    owning.remove(group);
+                }
+                groups.put(group, sides);
+            });
+            leaveOutOtherTopics(groups);
+            groups.forEach(this::keepIfDifferent);
+        }
+        return true;
+    }
+
+    private void keepIfDifferent(Item group, Sides sides) {
+        boolean isOutdated = !sides.outdated().isEmpty();
+        Set<TopicPartition> removable = sides.removable();
+        hasOutdated |= isOutdated;
+        if (isOutdated || !removable.isEmpty()) {
+            differing.add(group, sides.source());
+            ahead.addAll(OffsetSnapshots.ahead(sides, Map.of()));
+        } else if (!sides.source().isEmpty()) {
+            owning.add(group);
+        }
+        if (removals.size() < MAX_REMOVALS) {
+            removable.forEach(id -> removals.add(new Removal(group, id)));
+        } else if (!removable.isEmpty()) {
+            (round.isRequested() ? round.delays() : round.problems())
+                    .add(new LinkProblem(
+                            Kind.OTHER,
+                            "The source has deleted more than " + MAX_REMOVALS
+                                    + " group offsets, so some are still here.",
+                            "Wait for the next rounds to remove them."));
+        }
+    }
+
+    /** Also returns the link's groups that are not listed: a listing leaves out what this user may not see, without an error. */
+    private Set<Item> list() {
         ListGroupsResult listing = round.source().admin().listGroups();
         Set<Item> groups = new HashSet<>(SourceGroups.withPositions(round.get(listing.valid())));
         if (!round.get(listing.errors()).isEmpty()) {
@@ -110,6 +176,10 @@ final class OffsetTask {
                             "Check the source's brokers."));
         }
         groups.addAll(owned);
+        return groups;
+    }
+
+    private Map<Item, Map<TopicPartition, OffsetAndMetadata>> read(List<Item> groups) {
         return round.source().committed(groups, (group, failure) -> {
             if (failure.isCausedBy(AuthorizationException.class)) {
                 round.problems()
@@ -131,15 +201,19 @@ final class OffsetTask {
         });
     }
 
-    private Sides sides(Item group, Map<TopicPartition, OffsetAndMetadata> committed, long expiringBeforeMs) {
-        Sides sides = new Sides(new HashMap<>(), new HashMap<>(), new HashSet<>(), owned.contains(group));
+    private Map<TopicPartition, Position> positions(Map<TopicPartition, OffsetAndMetadata> committed) {
+        Map<TopicPartition, Position> positions = new HashMap<>();
         committed.forEach((id, position) -> {
             // Leader epochs of the source mean nothing here.
             if (mirror(id).isPresent()) {
-                sides.source()
-                        .put(id, new Position(position.offset(), Objects.requireNonNullElse(position.metadata(), "")));
+                positions.put(id, new Position(position.offset(), Objects.requireNonNullElse(position.metadata(), "")));
             }
         });
+        return positions;
+    }
+
+    private Sides sides(Item group, Map<TopicPartition, Position> source) {
+        Sides sides = new Sides(source, new HashMap<>(), new HashSet<>(), owned.contains(group));
         GroupRecords store = standby.broker().quorum().groupRecords();
         if (group.kind() == Item.Kind.SHARE_GROUP) {
             store.progress(group.name()).forEach(progress -> {
@@ -197,31 +271,21 @@ final class OffsetTask {
                 others.add(name);
             }
         });
-        leaveOut(groups.values(), id -> others.contains(id.topic()));
+        for (Sides sides : groups.values()) {
+            sides.source().keySet().removeIf(id -> others.contains(id.topic()));
+            sides.here().keySet().removeIf(id -> others.contains(id.topic()));
+        }
     }
 
-    private void leaveOutHeldRemovals(Map<Item, Sides> groups) {
-        record Removal(Item group, TopicPartition id) {}
-        Set<Removal> removals = new HashSet<>();
-        groups.forEach((group, sides) -> sides.removable().forEach(id -> removals.add(new Removal(group, id))));
-        for (Removal held : round.held(removals)) {
-            requireNonNull(groups.get(held.group())).here().remove(held.id());
+    private void leaveOutHeldRemovals() {
+        for (Removal held : round.held(new HashSet<>(removals))) {
+            removals.remove(held);
             round.reportHeld("group offsets", held.group().name());
         }
     }
 
-    private static void leaveOut(Collection<Sides> groups, Predicate<TopicPartition> isLeftOut) {
-        for (Sides sides : groups) {
-            sides.source().keySet().removeIf(isLeftOut);
-            sides.here().keySet().removeIf(isLeftOut);
-        }
-    }
-
-    /** Asks the leaders of the mirror partitions, if an offset has to change. A requested round waits for their next fetches. */
-    private MirrorEnds ends(Collection<Sides> groups, long readNs) {
-        if (groups.stream().allMatch(sides -> sides.outdated().isEmpty())) {
-            return MirrorEnds.NONE;
-        }
+    /** Asks the leaders of the mirror partitions. A requested round waits for their next fetches. */
+    private MirrorEnds ends(long readNs) {
         while (true) {
             long askedNs = System.nanoTime();
             MirrorEnds ends = MirrorEnds.of(Standby.await(new LinkSurvey(standby.broker()).status(link)), askedNs);

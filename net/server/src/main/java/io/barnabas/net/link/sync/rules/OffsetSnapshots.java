@@ -1,6 +1,5 @@
 package io.barnabas.net.link.sync.rules;
 
-import io.barnabas.net.compare.rules.Item;
 import io.barnabas.net.link.sync.rules.OffsetPlan.Position;
 import io.barnabas.net.link.sync.rules.OffsetPlan.Sides;
 import java.util.HashMap;
@@ -29,10 +28,12 @@ public final class OffsetSnapshots {
      *
      * @param atNs the time at which the reading of the offsets began
      * @param readNs the time at which it ended
+     * @param groups the groups whose offsets differed from the standby's
+     * @param isComplete whether these are all such groups
      * @param ends the source's ends after that time, for all partitions that the link can mirror
      */
     public record Snapshot(
-            long atNs, long readNs, Map<Item, Map<TopicPartition, Position>> groups, Map<TopicPartition, Long> ends) {
+            long atNs, long readNs, PackedOffsets groups, boolean isComplete, Map<TopicPartition, Long> ends) {
         /** Returns the partitions that end earlier on the standby, or were not compared since the reading. */
         public List<TopicPartition> behind(MirrorEnds here) {
             Map<TopicPartition, Long> mirrored = here.verifiedAfter(readNs);
@@ -44,13 +45,9 @@ public final class OffsetSnapshots {
 
         /** Forgets the partitions that have left the link, and replaces ends that were unknown or have been truncated. */
         private Snapshot within(Map<TopicPartition, Long> laterEnds) {
-            Snapshot next = new Snapshot(atNs, readNs, new HashMap<>(), new HashMap<>());
+            Snapshot next = new Snapshot(
+                    atNs, readNs, groups.without(id -> !laterEnds.containsKey(id)), isComplete, new HashMap<>());
             laterEnds.forEach((id, end) -> next.ends.put(id, Math.min(end, ends.getOrDefault(id, 0L))));
-            groups.forEach((group, positions) -> {
-                Map<TopicPartition, Position> kept = new HashMap<>(positions);
-                kept.keySet().retainAll(laterEnds.keySet());
-                next.groups.put(group, kept);
-            });
             return next;
         }
     }

@@ -78,10 +78,31 @@ class OffsetSnapshotsTest {
         assertThat(round(180, 180, 200)).isEqualTo(160);
     }
 
+    @Test
+    void packedOffsetsAreSmallAndUnchanged() {
+        Map<TopicPartition, Position> usual = new HashMap<>();
+        for (int partition = 0; partition < 50; partition++) {
+            usual.put(new TopicPartition("events", partition), new Position(10_000_000_000L + partition, ""));
+        }
+        Position large = new Position(Long.MAX_VALUE, "\u20ac".repeat(4_096));
+        Map<TopicPartition, Position> unusual = Map.of(ORDERS, large, INVOICES, new Position(-1, "m"));
+        PackedOffsets packed = new PackedOffsets();
+        packed.add(Item.group("usual", false), usual);
+        assertThat(packed.bytes()).isLessThan(500);
+        packed.add(GROUP, unusual);
+
+        assertThat(packed.without(INVOICES::equals).without(_ -> false).of(GROUP))
+                .isEqualTo(Map.of(ORDERS, large));
+        assertThat(packed.of(GROUP)).isEqualTo(unusual);
+        assertThat(packed.of(Item.group("usual", false))).isEqualTo(usual);
+        assertThat(packed.of(Item.group("usual", true))).isEmpty();
+    }
+
     private long round(long committed, long sourceEnd, long mirrored) {
         Map<TopicPartition, Position> source = Map.of(ORDERS, new Position(committed, ""));
-        Snapshot now =
-                new Snapshot(nowNs, nowNs, Map.of(GROUP, source), Map.of(ORDERS, committed, INVOICES, sourceEnd));
+        PackedOffsets groups = new PackedOffsets();
+        groups.add(GROUP, source);
+        Snapshot now = new Snapshot(nowNs, nowNs, groups, true, Map.of(ORDERS, committed, INVOICES, sourceEnd));
         MirrorEnds ends = new MirrorEnds(
                 Map.of(ORDERS, committed, INVOICES, mirrored),
                 Map.of(ORDERS, agreedNs, INVOICES, agreedNs),
@@ -90,7 +111,7 @@ class OffsetSnapshotsTest {
                 Set.of());
         Map<TopicPartition, Position> safe = snapshots
                 .next(now, ends)
-                .map(passed -> passed.groups().get(GROUP))
+                .map(passed -> passed.groups().of(GROUP))
                 .orElse(Map.of());
         Sides sides = new Sides(new HashMap<>(source), here, Set.of(), true);
         OffsetSnapshots.holdBack(sides, safe, Map.of(ORDERS, start));
