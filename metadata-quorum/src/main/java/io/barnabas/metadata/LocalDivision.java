@@ -15,6 +15,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ final class LocalDivision {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMetadataQuorum.class);
 
     private static final long RESIGN_TIMEOUT_MS = 1_000;
+    private static final long SNAPSHOT_TIMEOUT_MS = 60_000;
 
     private final RaftServer server;
     private final RaftPeerId peerId;
@@ -59,6 +61,17 @@ final class LocalDivision {
     void remove() throws IOException {
         server.groupManagement(GroupManagementRequest.newRemove(
                 clientId, peerId, requests.nextCallId(), RatisMetadataQuorum.GROUP_ID, false, false));
+    }
+
+    /** Has Ratis take a snapshot after the entries that it is applying. */
+    void requestSnapshot() {
+        try {
+            server.snapshotManagement(SnapshotManagementRequest.newCreate(
+                    clientId, peerId, RatisMetadataQuorum.GROUP_ID, requests.nextCallId(), SNAPSHOT_TIMEOUT_MS, 1));
+        } catch (IOException e) {
+            // The division starts or stops. Ratis reports a failure of the snapshot itself.
+            LOG.debug("the request for a metadata snapshot failed", e);
+        }
     }
 
     /** See {@link MetadataQuorum#recordedAddress}. */

@@ -47,6 +47,9 @@ final class MetadataStateMachine extends BaseStateMachine {
 
     private static final long SLOW_SNAPSHOT_MS = 1_000;
 
+    /** A start applies the entries after the newest snapshot again, which takes some seconds for this many bytes of offsets. */
+    private static final long SNAPSHOT_EVERY_BYTES = 32 << 20;
+
     private final MetadataSnapshots storage = new MetadataSnapshots();
     private final GroupStore groups = new GroupStore();
     private final Path storageDirectory;
@@ -61,10 +64,16 @@ final class MetadataStateMachine extends BaseStateMachine {
 
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
+    /** The size of the entries since the last snapshot was taken or requested. For the thread that applies entries. */
+    private long bytesSinceSnapshot;
+
     /** Callbacks to the quorum; called on Ratis' threads, must not block. */
     interface Events {
         /** All entries up to the Raft index are applied, with this image as the result. */
         void applied(MetadataImage image, long index);
+
+        /** The entries since the last snapshot are large. Ratis itself only counts them. */
+        void snapshotDue();
 
         /** A node has sent a heartbeat; returns false when its epoch is unknown. */
         boolean heartbeat(int nodeId, long epoch);
@@ -222,6 +231,11 @@ final class MetadataStateMachine extends BaseStateMachine {
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         events.applied(image, entry.getIndex());
+        bytesSinceSnapshot += entry.getStateMachineLogEntry().getLogData().size();
+        if (bytesSinceSnapshot >= SNAPSHOT_EVERY_BYTES) {
+            bytesSinceSnapshot = 0;
+            events.snapshotDue();
+        }
         return CompletableFuture.completedFuture(message(ResultCodec.encode(outcome, entry.getIndex())));
     }
 
@@ -281,6 +295,7 @@ final class MetadataStateMachine extends BaseStateMachine {
         }
         long begunNs = System.nanoTime();
         storage.save(applied, ImageCodec.encode(image), groups::checkpoint);
+        bytesSinceSnapshot = 0;
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNs);
         if (tookMs > SLOW_SNAPSHOT_MS) {
             LOG.warn("a metadata snapshot took {} ms, during which this node applied no metadata changes", tookMs);

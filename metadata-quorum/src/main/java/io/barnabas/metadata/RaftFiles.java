@@ -124,6 +124,25 @@ final class RaftFiles {
         DurableFiles.force(current);
     }
 
+    /** Deletes the oldest segments while the log exceeds a size, as far as the newest snapshot covers them. */
+    void dropOldSegments(long keptBytes) throws IOException {
+        OptionalInt kept = newestSegmentsWithin(keptBytes);
+        if (kept.isEmpty()) {
+            return;
+        }
+        MetadataSnapshots.finishInstallation(snapshots);
+        long snapshot = checkSnapshot();
+        List<Segment> segments = segments();
+        for (Segment segment : segments.subList(0, segments.size() - kept.getAsInt())) {
+            if (segment.last().orElse(Long.MAX_VALUE) >= snapshot) {
+                return;
+            }
+            Files.delete(segment.file());
+            // A power loss must not leave a gap.
+            DurableFiles.force(current);
+        }
+    }
+
     /** Returns how many of the newest segments fit into a size, but at least two; empty if all of them fit. */
     OptionalInt newestSegmentsWithin(long bytes) throws IOException {
         int count = 0;

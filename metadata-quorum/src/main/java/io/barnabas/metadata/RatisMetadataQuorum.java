@@ -48,6 +48,9 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     /** The timeout of one attempt to reach the leader; a leader whose process is suspended delays a proposal by as much. */
     private static final TimeDuration RPC_TIMEOUT = TimeDuration.valueOf(1, TimeUnit.SECONDS);
 
+    /** A start reads the whole log twice, and Ratis keeps a number of entries before a snapshot, whatever their size. */
+    private static final long LOG_BYTES_AT_START = 256 << 20;
+
     private final MetadataQuorumConfig config;
     private final ImagePublisher publisher = new ImagePublisher();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -82,6 +85,11 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
             }
 
             @Override
+            public void snapshotDue() {
+                onThreadOfItsOwn(Executors.callable(() -> local.requestSnapshot()));
+            }
+
+            @Override
             public boolean heartbeat(int nodeId, long epoch) {
                 return duties.heartbeat(image(), nodeId, epoch);
             }
@@ -113,6 +121,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
                 .setStateMachine(stateMachine)
                 .setOption(RaftStorage.StartupOption.RECOVER);
         if (isMember()) {
+            files.dropOldSegments(LOG_BYTES_AT_START);
             files.check(RaftServerConfigKeys.Log.Appender.bufferByteLimit(raft), hasOtherVoters);
             // At a start, Ratis keeps this number of segments in memory, whatever their size.
             files.newestSegmentsWithin(
