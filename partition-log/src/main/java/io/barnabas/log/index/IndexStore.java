@@ -101,7 +101,9 @@ final class IndexStore implements AutoCloseable {
                 .setTableFormatConfig(TableFormat.pinned()
                         .setBlockCache(resources.cache())
                         .setFilterPolicy(bloom)
-                        .setCacheIndexAndFilterBlocks(true))
+                        // The filter of a large table exceeds a shard of the cache, so each read would load it again.
+                        // The limit of open files bounds the memory for filters and indexes.
+                        .setCacheIndexAndFilterBlocks(false))
                 .setWriteBufferSize(resources.familyBufferBytes())
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
     }

@@ -85,8 +85,9 @@ final class RocksStore implements SortedStore, AutoCloseable {
                 .setTableFormatConfig(new BlockBasedTableConfig()
                         .setBlockCache(memory.cache)
                         .setFilterPolicy(memory.filter)
-                        .setPinL0FilterAndIndexBlocksInCache(true)
-                        .setCacheIndexAndFilterBlocks(true));
+                        // The filter of a large table exceeds a shard of the cache, so each read would load it again.
+                        // The limit of open files bounds the memory for filters and indexes.
+                        .setCacheIndexAndFilterBlocks(false));
         try {
             this.db = RocksDB.open(options, directory.toString());
         } catch (RocksDBException e) {
