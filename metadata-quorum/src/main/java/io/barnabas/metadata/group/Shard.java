@@ -48,6 +48,8 @@ final class Shard {
     /** The time between two measurements of a shard that changes. */
     private static final long MEASURE_MS = 2_000;
 
+    private static final long MAX_OVERRUN_BYTES = 1 << 20;
+
     private final int number;
     private final long epoch;
     private final TransactionMarkers markers;
@@ -82,6 +84,9 @@ final class Shard {
         record OfGroup(GroupRecord record) implements Unsent {}
 
         record OfTransaction(TransactionRecord record) implements Unsent {}
+
+        /** Follows the last record of a step. */
+        record StepEnd() implements Unsent {}
     }
 
     /**
@@ -253,7 +258,7 @@ final class Shard {
     private void take(Step step) {
         isMeasured = false;
         step.records().forEach(record -> unsent.add(new Unsent.OfGroup(record)));
-        written += step.records().size();
+        endStep(step.records().size());
         step.answers()
                 .forEach(answer ->
                         onceCommitted(() -> answer(askedOfGroups.remove(answer.ticket()), answer.response())));
@@ -262,11 +267,18 @@ final class Shard {
     private void take(TransactionStep step, TransactionMachine transactions, Moment moment) {
         isMeasured = false;
         step.records().forEach(record -> unsent.add(new Unsent.OfTransaction(record)));
-        written += step.records().size();
+        endStep(step.records().size());
         step.answers()
                 .forEach(answer ->
                         onceCommitted(() -> answer(askedOfTransactions.remove(answer.ticket()), answer.response())));
         step.endings().forEach(decided -> onceCommitted(() -> end(decided, transactions, moment)));
+    }
+
+    private void endStep(int records) {
+        written += records;
+        if (records > 0) {
+            unsent.add(new Unsent.StepEnd());
+        }
     }
 
     private static <R> void answer(@Nullable CompletableFuture<R> asked, R response) {
@@ -301,13 +313,19 @@ final class Shard {
         return !unsent.isEmpty();
     }
 
-    /** Hands over the records to be proposed next, as many as there is room for and at least one. */
+    /**
+     * Hands over the records to be proposed next: whole steps, until the room is used. A step must be stored whole or not at all,
+     * or the next coordinator could abort a transaction whose offsets are committed. Only a step that exceeds the room by more
+     * than {@link #MAX_OVERRUN_BYTES} is divided, since a Raft entry has a limit.
+     */
     Sent send(long roomBytes) {
         List<GroupRecord> ofGroups = new ArrayList<>();
         List<TransactionRecord> ofTransactions = new ArrayList<>();
         long bytes = 0;
-        while (!unsent.isEmpty() && bytes < roomBytes) {
+        boolean isFull = false;
+        while (!unsent.isEmpty() && !isFull) {
             switch (unsent.poll()) {
+                case Unsent.StepEnd() -> isFull = bytes >= roomBytes;
                 case Unsent.OfGroup(GroupRecord record) -> {
                     bytes += RecordSizes.of(record);
                     ofGroups.add(record);
@@ -317,6 +335,7 @@ final class Shard {
                     ofTransactions.add(record);
                 }
             }
+            isFull |= bytes - MAX_OVERRUN_BYTES >= roomBytes && !(unsent.peek() instanceof Unsent.StepEnd);
         }
         return new Sent(
                 new ShardRecords(number, epoch, ofGroups, ofTransactions),

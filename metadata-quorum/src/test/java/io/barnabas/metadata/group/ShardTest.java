@@ -130,6 +130,19 @@ class ShardTest {
     }
 
     @Test
+    void theEndOfATransactionIsProposedTogetherWithItsOffsets() {
+        load();
+        ask(new TransactionRequest.Begin("t", 1_000, Optional.empty()));
+        Producer first = new Producer(5, (short) 0);
+        ask(new TransactionRequest.AddGroup("t", first, "g"));
+        sendAndCommit();
+        ask(new TransactionRequest.End("t", first, true, true));
+
+        assertThat(send(1)).isEqualTo(2);
+        assertThat(shard.hasUnsent()).isFalse();
+    }
+
+    @Test
     void losingItEndsAllThatWaits() {
         CompletableFuture<GroupResponse> loading = ask(commit(0, 5));
         load();
