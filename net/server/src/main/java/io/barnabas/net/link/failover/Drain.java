@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 final class Drain {
 
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(60);
+    /** A round reads all group offsets, which takes minutes if there are millions. */
+    private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(5);
 
     /** The time for which no partition of the source may grow. It also covers batches that were accepted just before the closing. */
     private static final Duration QUIET = Duration.ofSeconds(1);

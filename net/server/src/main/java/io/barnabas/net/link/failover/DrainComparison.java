@@ -23,9 +23,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -39,6 +44,8 @@ import org.apache.kafka.common.TopicPartition;
  */
 record DrainComparison(
         SourceTopics source, ComparedStandby copy, RecordMemory memory, DrainSession session, Runnable synchronize) {
+
+    private static final int GROUPS_AT_ONCE = 100;
 
     /**
      * Returns notes for the report if the clusters are equal; empty when the source has taken more records meanwhile,
@@ -95,19 +102,23 @@ record DrainComparison(
 
     /** Returns the groups that are behind the source's, and that the link cannot move because they have members here. */
     List<String> heldGroups(Map<TopicPartition, Long> ends) {
-        Map<Item, Map<TopicPartition, OffsetAndMetadata>> groups = positions(ends);
-        groups.keySet().removeIf(group -> !copy.isInUse(group));
+        List<String> held = new ArrayList<>();
+        readPages(
+                sourceGroups().stream().filter(copy::isInUse).toList(),
+                ends,
+                page -> differences(page).stream()
+                        .filter(one -> !one.isGreaterInResult())
+                        .forEach(one -> held.add(one.item().name())));
+        return held.stream().distinct().sorted().toList();
+    }
+
+    private List<Difference> differences(Map<Item, Map<TopicPartition, OffsetAndMetadata>> groups) {
         Description original = new Description();
         groups.forEach((group, positions) ->
                 positions.forEach((id, position) -> original.position(group, id, position.offset())));
         Description here = new Description();
         copy.positions(here, groups.keySet());
-        return Comparison.of(original, here).differences().stream()
-                .filter(one -> !one.isGreaterInResult())
-                .map(one -> one.item().name())
-                .distinct()
-                .sorted()
-                .toList();
+        return Comparison.of(original, here).differences();
     }
 
     private static boolean isGrowth(Difference one) {
@@ -128,40 +139,65 @@ record DrainComparison(
         };
     }
 
-    /** Has the offsets of groups copied, and returns those that stood still meanwhile, which must now be the same here. */
+    /** Has the offsets of groups copied, and returns those that stood still meanwhile and yet differ here. */
     private Map<Item, Map<TopicPartition, OffsetAndMetadata>> copyGroups(
             Map<TopicPartition, Long> ends, List<String> notes) {
-        var before = positions(ends);
+        // If two hashes collide, a running group is compared too, which at worst fails this attempt.
+        Map<Item, Long> before = new HashMap<>();
+        readPages(sourceGroups(), ends, page -> page.forEach((group, positions) -> before.put(group, hash(positions))));
         synchronize.run();
-        var after = positions(ends);
-        List<String> running = after.keySet().stream()
-                .filter(group -> !requireNonNull(after.get(group)).equals(before.get(group)))
-                .map(Item::name)
-                .sorted()
-                .toList();
+        SortedSet<String> running = new TreeSet<>();
+        Map<Item, Map<TopicPartition, OffsetAndMetadata>> differing = new HashMap<>();
+        readPages(sourceGroups(), ends, page -> {
+            page.forEach((group, positions) -> {
+                if (!Objects.equals(before.get(group), hash(positions))) {
+                    running.add(group.name());
+                }
+            });
+            page.keySet().removeIf(group -> running.contains(group.name()));
+            differences(page).forEach(one -> differing.put(one.item(), requireNonNull(page.get(one.item()))));
+        });
         if (!running.isEmpty()) {
             notes.add("These groups still commit offsets at the source; after they move, they will"
-                    + " reprocess the records that they consume there from now on: " + Words.some(running) + ".");
+                    + " reprocess the records that they consume there from now on: " + Words.some(List.copyOf(running))
+                    + ".");
         }
-        after.keySet().removeIf(group -> running.contains(group.name()));
-        return after;
+        return differing;
     }
 
-    /** Returns the source's offsets on the mirror partitions. A link copies none beyond the end of its partition. */
-    private Map<Item, Map<TopicPartition, OffsetAndMetadata>> positions(Map<TopicPartition, Long> ends) {
+    private static long hash(Map<TopicPartition, OffsetAndMetadata> positions) {
+        return positions.entrySet().stream()
+                .mapToLong(one -> new SplittableRandom(((long) one.getKey().hashCode() << 32)
+                                + one.getValue().offset())
+                        .nextLong())
+                .sum();
+    }
+
+    private List<Item> sourceGroups() {
         ClusterReader reader = source.reader();
-        Map<Item, Map<TopicPartition, OffsetAndMetadata>> all = new HashMap<>();
-        List<Item> groups = SourceGroups.withPositions(
+        return SourceGroups.withPositions(
                 reader.cluster().get(reader.admin().listGroups().all()));
-        reader.committed(groups)
-                .forEach((group, positions) -> positions.forEach((id, position) -> {
-                    Long end = ends.get(id);
-                    if (end != null) {
-                        all.computeIfAbsent(group, _ -> new HashMap<>())
-                                .put(id, new OffsetAndMetadata(Math.min(position.offset(), end)));
-                    }
-                }));
-        return all;
+    }
+
+    /** Reads the source's offsets on the mirror partitions. A link copies none beyond the end of its partition. */
+    private void readPages(
+            List<Item> groups,
+            Map<TopicPartition, Long> ends,
+            Consumer<Map<Item, Map<TopicPartition, OffsetAndMetadata>>> action) {
+        for (int from = 0; from < groups.size(); from += GROUPS_AT_ONCE) {
+            session.check();
+            Map<Item, Map<TopicPartition, OffsetAndMetadata>> page = new HashMap<>();
+            source.reader()
+                    .committed(groups.subList(from, Math.min(groups.size(), from + GROUPS_AT_ONCE)))
+                    .forEach((group, positions) -> positions.forEach((id, position) -> {
+                        Long end = ends.get(id);
+                        if (end != null) {
+                            page.computeIfAbsent(group, _ -> new HashMap<>())
+                                    .put(id, new OffsetAndMetadata(Math.min(position.offset(), end)));
+                        }
+                    }));
+            action.accept(page);
+        }
     }
 
     private Map<String, FinalComparison.Topic> topics(Link link, List<TopicInfo> mirrors) {
