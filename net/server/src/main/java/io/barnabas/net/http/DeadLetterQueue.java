@@ -5,6 +5,7 @@ import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.schema.format.DecodedRecord;
 import io.barnabas.net.schema.format.RecordDecoder;
 import io.barnabas.net.share.rules.LetterNotes;
+import io.barnabas.net.share.rules.Redrive;
 import io.barnabas.net.share.rules.SentHome;
 import io.barnabas.net.topic.PartitionReader;
 import io.barnabas.net.topic.StoredRecord;
@@ -162,13 +163,13 @@ final class DeadLetterQueue {
     }
 
     /** Reads the record that a letter points to; empty if it was deleted. */
-    Optional<SimpleRecord> original(TopicInfo source, int partition, long offset) throws IOException {
+    Optional<SimpleRecord> original(TopicInfo source, int partition, long offset)
+            throws IOException, Redrive.TooLargeException {
         // A group that reads uncommitted records can give them up too.
         PartitionReader reader = PartitionReader.atLeader(broker, source, partition, IsolationLevel.READ_UNCOMMITTED);
         RecordCopies.Chunk chunk = copies.read(reader, offset, offset + 1);
         if (chunk.isTooLarge()) {
-            throw new IOException("the record at offset " + offset + " of " + source.name() + ":" + partition
-                    + " exceeds the node's limit for one record; use 'barnabas group redrive' instead");
+            throw new Redrive.TooLargeException();
         }
         return chunk.records().stream().findFirst().map(DeadLetterQueue::content);
     }

@@ -42,7 +42,8 @@ record HttpRedrive(
     }
 
     @Override
-    public Optional<SimpleRecord> original(TopicPartition source, long offset) throws RefusedException {
+    public Optional<SimpleRecord> original(TopicPartition source, long offset)
+            throws RefusedException, Redrive.TooLargeException {
         require(Operation.READ, "read", source);
         try {
             return queue.original(topic(source), source.partition(), offset);

@@ -44,7 +44,7 @@ public final class Redrive<X extends Exception> {
         Set<TopicPartition> groupPartitions() throws X;
 
         /** Reads the record that a letter points to; empty if it was deleted. */
-        Optional<SimpleRecord> original(TopicPartition source, long offset) throws X;
+        Optional<SimpleRecord> original(TopicPartition source, long offset) throws X, TooLargeException;
 
         /** Fails unless the user may write to the partitions and commit the progress. */
         void requirePermissions(Collection<TopicPartition> destinations) throws X;
@@ -57,6 +57,11 @@ public final class Redrive<X extends Exception> {
 
         /** Stores the progress in all partitions. */
         void commit() throws X;
+    }
+
+    /** The record that a letter points to exceeds the memory for one record. */
+    public static final class TooLargeException extends Exception {
+        private static final long serialVersionUID = 1L;
     }
 
     /**
@@ -93,6 +98,7 @@ public final class Redrive<X extends Exception> {
     private int foreign;
     private int rejected;
     private int untracked;
+    private int tooLarge;
     private String lastRejection = "";
 
     public Redrive(Cluster<X> cluster, boolean dryRun) throws X {
@@ -116,9 +122,15 @@ public final class Redrive<X extends Exception> {
             foreign++;
             return;
         }
-        Optional<SimpleRecord> record = letter.key() != null || letter.value() != null
-                ? Optional.of(letter)
-                : cluster.original(notes.source(), notes.offset());
+        Optional<SimpleRecord> record;
+        try {
+            record = letter.key() != null || letter.value() != null
+                    ? Optional.of(letter)
+                    : cluster.original(notes.source(), notes.offset());
+        } catch (TooLargeException e) {
+            tooLarge++;
+            return;
+        }
         if (record.isEmpty()) {
             gone++;
             return;
@@ -156,6 +168,10 @@ public final class Redrive<X extends Exception> {
         }
         if (rejected > 0) {
             problems.add(left(rejected, "the topic rejects the records: " + lastRejection));
+        }
+        if (tooLarge > 0) {
+            problems.add(
+                    left(tooLarge, "the records exceed the node's limit for one record; use 'barnabas group redrive'"));
         }
         if (untracked > 0) {
             problems.add(left(

@@ -34,8 +34,8 @@ class RedriveBatchesTest {
         }
 
         @Override
-        public Optional<SimpleRecord> original(TopicPartition source, long offset) {
-            return Optional.empty();
+        public Optional<SimpleRecord> original(TopicPartition source, long offset) throws Redrive.TooLargeException {
+            throw new Redrive.TooLargeException();
         }
 
         @Override
@@ -89,6 +89,19 @@ class RedriveBatchesTest {
         assertThat(redrive.finish().topics()).isEqualTo(Map.of("orders", 5));
         assertThat(batches).containsExactly(2, 1, 1, 1);
         assertThat(progress.contains(4)).isFalse();
+    }
+
+    @Test
+    void aLetterWhoseRecordIsTooLargeToReadBlocksNoOther() {
+        Header[] notes = LetterNotes.add(List.of(), OWN, 0, "billing", new GivenUp(0, 0, 1, GivenUp.Reason.REJECTED))
+                .toArray(Header[]::new);
+        progress.reach(0);
+        redrive.add(0, 0, new SimpleRecord(0, (byte[]) null, null, notes));
+        add(1, OWN, 1);
+
+        assertThat(redrive.finish().problems()).singleElement().asString().contains("limit for one record");
+        assertThat(written).containsExactly(1L);
+        assertThat(progress.contains(0)).isFalse();
     }
 
     @Test
