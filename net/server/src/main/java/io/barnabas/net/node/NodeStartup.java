@@ -120,7 +120,7 @@ final class NodeStartup {
 
         // Clients are sent here as soon as the node has registered, so everything that takes time comes before.
         LedPartitions led = new LedPartitions(quorum, host);
-        StateBudget budget = new StateBudget(context.memory().heap(), quorum::image);
+        StateBudget budget = new StateBudget(context.memory().heapForEntries(), quorum::image);
         GroupCoordinator groups =
                 clients.openGroups(quorum, settings, clients.markerWriter(quorum, host, led, links), budget);
         CompletableFuture<PeerRequests.Answers> answers = new CompletableFuture<>();

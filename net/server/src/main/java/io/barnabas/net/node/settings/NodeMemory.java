@@ -54,6 +54,14 @@ public record NodeMemory(
                 RecordMemory.of(heap, new DecompressionBudget(unpacking)));
     }
 
+    /**
+     * The size from which the limits on stored entries are taken; they add up to half of it. The entries share the old generation,
+     * two thirds of the heap, with the cached metadata log, whose size is fixed. So a small heap counts only in part.
+     */
+    public long heapForEntries() {
+        return Math.clamp(2 * (heap * 2 / 3 - RaftSettings.METADATA_CACHE_BYTES), heap / 4, heap);
+    }
+
     /** The shares in words, for the log. */
     @Override
     public String toString() {

@@ -48,6 +48,9 @@ public final class RaftSettings {
     private static final int METADATA_SNAPSHOT_EVERY = 10_000;
     private static final int METADATA_PRESERVED_ENTRIES = 5_000;
 
+    /** The most that the metadata log takes of the heap: the cached segments, and the open one. */
+    static final long METADATA_CACHE_BYTES = 8L * METADATA_ENTRY_BYTES;
+
     private RaftSettings() {}
 
     /** Returns the Ratis properties of the metadata server. */

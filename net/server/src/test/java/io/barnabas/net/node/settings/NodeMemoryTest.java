@@ -24,4 +24,13 @@ class NodeMemoryTest {
         assertThat(little.nodes().size()).isCloseTo(usual.nodes().size() / 4, within(8L));
         assertThat(little.unpacking().size()).isEqualTo(usual.unpacking().size());
     }
+
+    @Test
+    void aSmallHeapLeavesRoomForTheMetadataLog() throws Exception {
+        NodeConfig config = NodeConfig.of(
+                Path.of("/nowhere"), Map.of("node.id", "1", "log.dirs", "data", "quorum.voters", "1@127.0.0.1:9192"));
+
+        assertThat(NodeMemory.of(456 << 20, HEAP, config).heapForEntries()).isEqualTo(456 << 20);
+        assertThat(NodeMemory.of(126 << 20, HEAP, config).heapForEntries()).isEqualTo(40 << 20);
+    }
 }
