@@ -52,7 +52,7 @@ public final class StateBudget {
             measure();
         }
         Optional<String> refusal =
-                sizes.exceeded(kind, growth.bytes(), growth.isEssential()).map(StateUsage::refusal);
+                sizes.exceeded(kind, growth.bytes(), growth.isEssential()).map(usage -> usage.refusal(growth.bytes()));
         Long lastNs = loggedNs.get(kind);
         if (refusal.isPresent() && (lastNs == null || System.nanoTime() - lastNs >= LOG_INTERVAL_NS)) {
             loggedNs.put(kind, System.nanoTime());

@@ -2,6 +2,7 @@ package io.barnabas.cli.config;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.net.text.Controls;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,7 @@ public record ConfigTarget(ConfigResource resource) {
 
     @Override
     public String toString() {
-        return resource.isDefault() ? ALL_NODES : PREFIXES.get(resource.type()) + resource.name();
+        return resource.isDefault() ? ALL_NODES : PREFIXES.get(resource.type()) + Controls.line(resource.name());
     }
 
     /** Parses a target from a command line. */

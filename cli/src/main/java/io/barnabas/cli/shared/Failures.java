@@ -11,9 +11,11 @@ import java.util.Objects;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Describes in one line why a command failed. */
 public final class Failures {
@@ -77,6 +79,13 @@ public final class Failures {
                             : ", line " + json.getLocation().getLineNr());
         }
         String message = cause.getMessage();
-        return message == null || message.isBlank() ? cause.getClass().getSimpleName() : message.strip();
+        String line = message == null || message.isBlank() ? cause.getClass().getSimpleName() : message.strip();
+        // The responses to commits and joins have an error code, but no message.
+        boolean isBareLimit = (cause instanceof PolicyViolationException && line.startsWith("Failed altering"))
+                || line.endsWith(Errors.POLICY_VIOLATION.message());
+        return isBareLimit
+                ? line + (line.endsWith(".") ? "" : ".")
+                        + " A limit on groups or other entries is reached; 'barnabas status' names it"
+                : line;
     }
 }

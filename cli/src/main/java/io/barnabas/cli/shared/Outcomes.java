@@ -55,7 +55,7 @@ public final class Outcomes {
         CommandFailedException summary = new CommandFailedException(failures.size() + " of " + total + " " + notDone);
         failures.forEach((thing, failure) -> {
             String line = thing + ": " + failure.getMessage();
-            err.println("barnabas: " + Controls.shown(line));
+            err.println("barnabas: " + Controls.line(line));
             summary.addSuppressed(new CommandFailedException(line));
         });
         throw summary;

@@ -12,6 +12,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 class FailuresTest {
@@ -22,6 +23,13 @@ class FailuresTest {
                 new ExecutionException(new TopicExistsException("Topic 'orders' already exists.")));
 
         assertThat(Failures.line(wrapped)).isEqualTo("Topic 'orders' already exists.");
+    }
+
+    @Test
+    void aLimitWithoutAMessageIsExplained() {
+        assertThat(Failures.line(Errors.POLICY_VIOLATION.exception())).endsWith("'barnabas status' names it");
+        assertThat(Failures.line(Errors.POLICY_VIOLATION.exception("A link owns the topic.")))
+                .isEqualTo("A link owns the topic.");
     }
 
     @Test

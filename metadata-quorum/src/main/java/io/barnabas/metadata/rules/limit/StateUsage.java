@@ -25,8 +25,9 @@ public record StateUsage(StateLimit kind, long bytes, long limitBytes) {
                 Locale.ROOT, "%s use %d%% of their %.1f MB of heap", kind.noun(), percent(), limitBytes / 1048576.0);
     }
 
-    /** The message for a request that is not admitted. */
-    public String refusal() {
-        return "The request would exceed a limit: " + describe() + ". " + kind.advice() + ".";
+    /** The message for a request that would add some bytes, and is not admitted. */
+    public String refusal(long growth) {
+        String size = growth < 1 << 20 ? "" : ", and the request needs " + (growth >> 20) + " MB";
+        return "The request would exceed a limit: " + describe() + size + ". " + kind.advice() + ".";
     }
 }
