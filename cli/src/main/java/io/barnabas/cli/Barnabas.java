@@ -123,6 +123,8 @@ public final class Barnabas implements Callable<Integer> {
             ManualCommand.class,
             CompletionCommand.class);
 
+    private static final int MIN_CARRIER_THREADS = 16;
+
     @Spec
     private CommandSpec spec;
 
@@ -134,6 +136,13 @@ public final class Barnabas implements Callable<Integer> {
 
     /** Runs one command and ends the process with its exit code. */
     public static void main(String[] arguments) {
+        // Java does not preempt virtual threads. With one carrier for each core, two long computations would stop a
+        // node's heartbeats.
+        System.getProperties()
+                .putIfAbsent(
+                        "jdk.virtualThreadScheduler.parallelism",
+                        Integer.toString(Math.max(
+                                MIN_CARRIER_THREADS, Runtime.getRuntime().availableProcessors())));
         NodeStartCommand.ofUsualArguments(arguments)
                 .or(() -> ContainerStart.ofArguments(arguments))
                 .ifPresent(node -> System.exit(runNode(node)));

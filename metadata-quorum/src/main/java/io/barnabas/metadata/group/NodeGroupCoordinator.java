@@ -31,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -64,6 +65,10 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private final ShardBudget budget;
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("group-coordinator").factory());
+    /** Loading does not yield its thread, so all shards at once would keep other virtual threads from running. */
+    private final Semaphore loading =
+            new Semaphore(Math.max(2, Runtime.getRuntime().availableProcessors() / 2), true);
+
     private final AtomicInteger queued = new AtomicInteger();
     private final MetadataQuorum.Subscription subscription;
 
@@ -294,6 +299,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         TransactionMachine transactions =
                 new TransactionMachine(config.transactions(), producerIds::poll, producerIds::isCurrent);
         Thread.ofVirtual().name("group-shard-" + shard.number()).start(() -> {
+            loading.acquireUninterruptibly();
             try {
                 records.scan(shard.number(), groups::replay);
                 records.scanTransactions(shard.number(), transactions::replay);
@@ -301,6 +307,8 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
             } catch (RuntimeException e) {
                 LOG.error("the groups of shard {} cannot be read; retrying in {} ms", shard.number(), RETRY_MS, e);
                 execute(() -> renew(Set.of(shard)));
+            } finally {
+                loading.release();
             }
         });
     }
