@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.compare.ClusterReader;
+import io.barnabas.net.compare.GroupPages;
 import io.barnabas.net.compare.RecordReader;
 import io.barnabas.net.compare.rules.Comparison;
 import io.barnabas.net.compare.rules.Description;
@@ -44,8 +45,6 @@ import org.apache.kafka.common.TopicPartition;
  */
 record DrainComparison(
         SourceTopics source, ComparedStandby copy, RecordMemory memory, DrainSession session, Runnable synchronize) {
-
-    private static final int GROUPS_AT_ONCE = 100;
 
     /**
      * Returns notes for the report if the clusters are equal; empty when the source has taken more records meanwhile,
@@ -184,11 +183,10 @@ record DrainComparison(
             List<Item> groups,
             Map<TopicPartition, Long> ends,
             Consumer<Map<Item, Map<TopicPartition, OffsetAndMetadata>>> action) {
-        for (int from = 0; from < groups.size(); from += GROUPS_AT_ONCE) {
+        for (GroupPages pages = new GroupPages(groups, source.reader()::committed); pages.hasNext(); ) {
             session.check();
             Map<Item, Map<TopicPartition, OffsetAndMetadata>> page = new HashMap<>();
-            source.reader()
-                    .committed(groups.subList(from, Math.min(groups.size(), from + GROUPS_AT_ONCE)))
+            pages.next()
                     .forEach((group, positions) -> positions.forEach((id, position) -> {
                         Long end = ends.get(id);
                         if (end != null) {

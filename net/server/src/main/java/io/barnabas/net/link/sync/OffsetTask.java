@@ -6,6 +6,7 @@ import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.compare.ClusterException;
+import io.barnabas.net.compare.GroupPages;
 import io.barnabas.net.compare.rules.Item;
 import io.barnabas.net.config.GroupConfigs;
 import io.barnabas.net.link.report.LinkProblem;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -65,6 +67,7 @@ final class OffsetTask {
     private final Set<Removal> removals = new HashSet<>();
     private final long expiringBeforeMs;
     private boolean hasOutdated;
+    private boolean isComplete = true;
 
     private record Removal(Item group, TopicPartition id) {}
 
@@ -84,7 +87,8 @@ final class OffsetTask {
 
     void run(OffsetGate gate) {
         long atNs = System.nanoTime();
-        boolean isComplete = readAll();
+        GroupPages pages = new GroupPages(list(), this::read);
+        readAll(pages);
         long readNs = System.nanoTime();
         leaveOutHeldRemovals();
         MirrorEnds ends = hasOutdated ? ends(readNs) : MirrorEnds.NONE;
@@ -94,7 +98,9 @@ final class OffsetTask {
         BiConsumer<Item, Sides> holdBack =
                 gate.holdBack(round, new OffsetGate.Read(atNs, readNs, source, isComplete, ahead), ends);
         OffsetRequests requests = new OffsetRequests(standby, mirrors);
-        for (List<Item> batch : Standby.batches(source.groups())) {
+        for (List<Item> batch : source.groups().stream()
+                .gather(Gatherers.windowFixed(pages.fitting()))
+                .toList()) {
             Map<Item, CompletableFuture<Errors>> writes = new HashMap<>();
             for (Item group : batch) {
                 Sides sides = sides(group, source.of(group));
@@ -116,20 +122,11 @@ final class OffsetTask {
         standby.own(keys(owning, owned), keys(owned, owning));
     }
 
-    /** Returns false if it ends at the limit. The groups that this round makes equal leave room in the next one. */
-    private boolean readAll() {
-        for (List<Item> page : Standby.batches(list())) {
-            if (differing.bytes() > MAX_BYTES) {
-                round.delays()
-                        .add(new LinkProblem(
-                                Kind.OTHER,
-                                "The group offsets that differ from the source's exceed the limit of "
-                                        + (MAX_BYTES >> 20) + " MB for one round, so some groups are not up to date.",
-                                "If this lasts, raise -Xmx in conf/jvm.options on all nodes."));
-                return false;
-            }
+    /** The groups that this round makes equal leave room in the next one. */
+    private void readAll(GroupPages pages) {
+        while (pages.hasNext() && differing.bytes() <= 2 * MAX_BYTES) {
             Map<Item, Sides> groups = new HashMap<>();
-            read(page).forEach((group, committed) -> {
+            pages.next().forEach((group, committed) -> {
                 Sides sides = sides(group, positions(committed));
                 if (sides.source().isEmpty() && sides.here().isEmpty()) {
                     owning.remove(group);
@@ -139,12 +136,41 @@ final class OffsetTask {
             leaveOutOtherTopics(groups);
             groups.forEach(this::keepIfDifferent);
         }
-        return true;
+        isComplete &= !pages.hasNext();
+        if (!isComplete) {
+            round.delays()
+                    .add(new LinkProblem(
+                            Kind.OTHER,
+                            "The group offsets that differ from the source's exceed the limit of "
+                                    + (MAX_BYTES >> 20) + " MB for one round, so some groups are not up to date"
+                                    + (pages.hasNext() ? ", or have no offsets here yet." : "."),
+                            "If this lasts, raise -Xmx in conf/jvm.options on all nodes."));
+        }
+    }
+
+    /** A consumer without an offset would skip records, so missing offsets are mirrored also beyond the limit, without metadata. */
+    private void keepMissing(Item group, Sides sides) {
+        Map<TopicPartition, Position> missing = new HashMap<>();
+        sides.source().forEach((id, position) -> {
+            if (!sides.here().containsKey(id)) {
+                missing.put(id, new Position(position.offset(), ""));
+            }
+        });
+        if (!missing.isEmpty()) {
+            hasOutdated = true;
+            differing.add(group, missing);
+            ahead.addAll(missing.keySet());
+        }
     }
 
     private void keepIfDifferent(Item group, Sides sides) {
         boolean isOutdated = !sides.outdated().isEmpty();
         Set<TopicPartition> removable = sides.removable();
+        if ((isOutdated || !removable.isEmpty()) && differing.bytes() > MAX_BYTES) {
+            isComplete = false;
+            keepMissing(group, sides);
+            return;
+        }
         hasOutdated |= isOutdated;
         if (isOutdated || !removable.isEmpty()) {
             differing.add(group, sides.source());
