@@ -19,8 +19,12 @@ import java.util.Optional;
  */
 final class ShardBudget {
 
-    private static final List<StateLimit> KINDS =
-            List.of(StateLimit.GROUPS, StateLimit.MEMBERS, StateLimit.SHARED_PARTITIONS, StateLimit.TRANSACTIONAL_IDS);
+    private static final List<StateLimit> KINDS = List.of(
+            StateLimit.GROUPS,
+            StateLimit.MEMBERS,
+            StateLimit.SHARED_PARTITIONS,
+            StateLimit.TRANSACTIONAL_IDS,
+            StateLimit.OPEN_TRANSACTIONS);
 
     private final StateBudget budget;
     private final Map<Integer, Map<StateLimit, Long>> sizes = new HashMap<>();
@@ -30,9 +34,9 @@ final class ShardBudget {
     }
 
     /** Replaces the sizes of a shard, which include all that was admitted to it. */
-    void measured(int shard, Map<StateLimit, Long> ofGroups, long ofTransactions) {
+    void measured(int shard, Map<StateLimit, Long> ofGroups, Map<StateLimit, Long> ofTransactions) {
         Map<StateLimit, Long> all = new EnumMap<>(ofGroups);
-        all.put(StateLimit.TRANSACTIONAL_IDS, ofTransactions);
+        all.putAll(ofTransactions);
         sizes.put(shard, all);
         report();
     }

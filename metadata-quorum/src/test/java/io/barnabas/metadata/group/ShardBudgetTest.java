@@ -146,14 +146,13 @@ class ShardBudgetTest implements Shard.Moment {
         Producer large = ((TransactionResponse.Identity) begin("large")).producer();
         Producer small = ((TransactionResponse.Identity) begin("small")).producer();
         pass(2_000);
-        long idle = usage(StateLimit.TRANSACTIONAL_IDS).bytes();
-        for (int i = 0; i < 1_000; i++) {
+        for (int i = 0; i < 4_000; i++) {
             ask(add(parts, "large", large, i));
         }
-        assertThat(ask(add(parts, "large", large, 1_000)))
+        assertThat(ask(add(parts, "large", large, 4_000)))
                 .isInstanceOfSatisfying(
                         TransactionResponse.Failed.class,
-                        failed -> assertThat(failed.message()).contains("transactional ids use"));
+                        failed -> assertThat(failed.message()).contains("open transactions use"));
         assertThat(ask(add(parts, "large", large, 0))).isNotInstanceOf(TransactionResponse.Failed.class);
         assertThat(ask(add(parts, "small", small, 0))).isNotInstanceOf(TransactionResponse.Failed.class);
 
@@ -161,7 +160,7 @@ class ShardBudgetTest implements Shard.Moment {
         ask(new TransactionRequest.End("small", small, true, false));
         marked.complete(null);
         pass(2_000);
-        assertThat(usage(StateLimit.TRANSACTIONAL_IDS).bytes()).isEqualTo(idle);
+        assertThat(usage(StateLimit.OPEN_TRANSACTIONS).bytes()).isZero();
     }
 
     private static TransactionRequest add(String parts, String id, Producer producer, int number) {

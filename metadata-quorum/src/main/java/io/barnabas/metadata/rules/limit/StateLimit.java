@@ -11,10 +11,9 @@ public enum StateLimit {
     MEMBERS("group members", 6, "Stop unused consumers"),
     SHARED_PARTITIONS("partitions of share groups", 2, "Delete unused share groups"),
     TRANSACTIONAL_IDS(
-            "transactional ids",
-            14,
-            "End large open transactions, reuse transactional ids or restart with a lower transactional.id.expiration.ms"),
-    SCHEMAS("schemas", 12.5, "Delete unused schemas permanently");
+            "transactional ids", 14, "Reuse transactional ids or restart with a lower transactional.id.expiration.ms"),
+    SCHEMAS("schemas", 12.5, "Delete unused schemas permanently"),
+    OPEN_TRANSACTIONS("partitions and groups of open transactions", 4, "End large open transactions");
 
     private final String noun;
     private final double percent;

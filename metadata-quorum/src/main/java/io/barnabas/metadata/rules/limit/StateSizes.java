@@ -41,14 +41,16 @@ public final class StateSizes {
     }
 
     /**
-     * Returns the limit that a growth would exceed. A request that adds nothing exceeds none. Members are exempt from the limit
-     * for all kinds, so that the consumers of existing groups can restart.
+     * Returns the limit that a growth would exceed. A request that adds nothing exceeds none. Members and open transactions are exempt from the limit
+     * for all kinds, so that existing clients carry on.
      *
      * @param isEssential whether existing clients need the entry, so that it may use a reserve above the limits
      */
     public Optional<StateUsage> exceeded(StateLimit kind, long growth, boolean isEssential) {
         long reserve = isEssential ? heapBytes * RESERVE_PERCENT / 100 : 0;
-        return (kind == StateLimit.MEMBERS ? List.of(kind) : List.of(kind, StateLimit.ALL))
+        return (kind == StateLimit.MEMBERS || kind == StateLimit.OPEN_TRANSACTIONS
+                        ? List.of(kind)
+                        : List.of(kind, StateLimit.ALL))
                 .stream()
                         .map(this::usage)
                         .filter(usage -> growth > 0 && usage.bytes() + growth > usage.limitBytes() + reserve)

@@ -51,6 +51,7 @@ public final class TransactionMachine {
             .thenComparing(deadline -> deadline.transaction().id()));
 
     private long footprint;
+    private long contentBytes;
 
     private record Deadline(long atMs, Transaction transaction) {}
 
@@ -100,7 +101,8 @@ public final class TransactionMachine {
                 out.end(transaction.ending());
             }
             watch(transaction);
-            footprint += footprint(transaction.id()) + transaction.contentBytes();
+            footprint += footprint(transaction.id());
+            contentBytes += transaction.contentBytes();
         }
         return out.build();
     }
@@ -299,7 +301,7 @@ public final class TransactionMachine {
         missing.removeAll(transaction.partitions());
         if (!add.onlyVerify() && !missing.isEmpty()) {
             open(transaction, out);
-            footprint += Transaction.PART_BYTES * missing.size();
+            contentBytes += Transaction.PART_BYTES * missing.size();
             transaction.partitions().addAll(missing);
             out.write(new TransactionRecord.PartitionsAdded(transaction.id(), Set.copyOf(missing)));
         }
@@ -309,7 +311,7 @@ public final class TransactionMachine {
     private void addGroup(Transaction transaction, String group, TransactionStep.Builder out) {
         if (!transaction.groups().contains(group)) {
             open(transaction, out);
-            footprint += transaction.growth(group);
+            contentBytes += transaction.growth(group);
             transaction.addGroup(group);
             out.write(new TransactionRecord.GroupAdded(transaction.id(), group));
         }
@@ -487,9 +489,9 @@ public final class TransactionMachine {
     }
 
     private void become(Transaction transaction, State next, TransactionStep.Builder out) {
-        footprint -= transaction.contentBytes();
+        contentBytes -= transaction.contentBytes();
         transaction.become(next);
-        footprint += transaction.contentBytes();
+        contentBytes += transaction.contentBytes();
         out.write(next);
         watch(transaction);
     }
@@ -559,8 +561,8 @@ public final class TransactionMachine {
     }
 
     /** Estimates the heap that the transactional ids and their transactions take. */
-    public long footprint() {
-        return footprint;
+    public Map<StateLimit, Long> footprint() {
+        return Map.of(StateLimit.TRANSACTIONAL_IDS, footprint, StateLimit.OPEN_TRANSACTIONS, contentBytes);
     }
 
     private static long footprint(String id) {
@@ -577,7 +579,9 @@ public final class TransactionMachine {
             long before = known.phase() == TransactionPhase.ONGOING ? known.contentBytes() : 0;
             bytes = StateSizes.growth(before, before + addedBytes(request, known));
         }
-        return bytes == 0 ? Map.of() : Map.of(StateLimit.TRANSACTIONAL_IDS, bytes);
+        return bytes == 0
+                ? Map.of()
+                : Map.of(known == null ? StateLimit.TRANSACTIONAL_IDS : StateLimit.OPEN_TRANSACTIONS, bytes);
     }
 
     private static long addedBytes(TransactionRequest request, Transaction to) {

@@ -50,10 +50,11 @@ public final class FailingWrites {
         this.prunedNs = clockNs.getAsLong();
     }
 
-    /** Notes a refusal, unless the batch is at fault or the leader knows that it cannot commit. */
+    /** Notes a refusal, unless it concerns only the batch or its transaction, or the leader knows that it cannot commit. */
     public void refused(PartitionReplica replica, AppendOutcome.Refused refusal) {
         AppendRefusal reason = refusal.reason();
         if (reason != AppendRefusal.CORRUPT_BATCH
+                && reason != AppendRefusal.TRANSACTION_BEFORE
                 && KafkaErrors.of(reason).exception() instanceof RetriableException
                 && replica.commitStatus()
                         .filter(status ->

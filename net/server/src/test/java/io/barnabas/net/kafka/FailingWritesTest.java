@@ -66,7 +66,7 @@ class FailingWritesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CORRUPT_BATCH", "INVALID_BATCH", "TOO_LARGE", "OUT_OF_ORDER_SEQUENCE"})
+    @EnumSource(names = {"CORRUPT_BATCH", "INVALID_BATCH", "TOO_LARGE", "OUT_OF_ORDER_SEQUENCE", "TRANSACTION_BEFORE"})
     void aClientCannotMakeAPartitionUnhealthyWithBadBatches(AppendRefusal reason) {
         refuse(reason, 20, 1);
         assertThat(failing.of(replica)).isEmpty();
