@@ -105,10 +105,13 @@ public final class PowerLossFiles implements SegmentFiles {
         return lost;
     }
 
-    /** Whether all that was written in a directory is synced, names too. Temporary files do not count. */
+    /**
+     * Whether all that was written in a directory is synced, names too. Temporary files do not count, nor do those of evicted
+     * producers: a merge deletes its inputs without a sync.
+     */
     public synchronized boolean isSynced(Path directory) {
         Predicate<Path> counts =
-                file -> file.getParent().equals(directory) && !file.toString().endsWith(".tmp");
+                file -> file.getParent().equals(directory) && !file.toString().matches(".*\\.(tmp|producers)");
         return unsyncedNames.stream().map(NameChange::name).noneMatch(counts)
                 && names.entrySet().stream()
                         .filter(file -> counts.test(file.getKey()))
