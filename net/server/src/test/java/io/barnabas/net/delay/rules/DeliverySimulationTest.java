@@ -39,7 +39,7 @@ class DeliverySimulationTest {
 
     @Test
     void everyRecordIsDeliveredOnceAndNeverEarly() {
-        search(Seeds.draw(), false, Seeds.bound(6, 120), Seeds.isFull() ? HARD_CASES : List.of());
+        search(Seeds.draw(), false, Seeds.bound(20, 120), HARD_CASES);
     }
 
     @Test
