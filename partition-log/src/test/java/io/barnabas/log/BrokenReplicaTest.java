@@ -86,7 +86,8 @@ class BrokenReplicaTest {
             assertThat(leader.status().failure().orElseThrow())
                     .contains("cannot write")
                     .contains(group.toString())
-                    .contains(".log")
+                    // A checkpoint may sync the log's directory before the writer syncs the segment.
+                    .containsPattern(fault == Fault.SYNC ? "(\\d{20}\\.|/)log: " : "\\d{20}\\.log: ")
                     .contains(fault.reason);
             PartitionReplica next = hosts.leader(group);
             assertThat(next).isNotSameAs(leader);
