@@ -232,7 +232,11 @@ final class Acceptor {
             }
             Channel channel = ctx.channel();
             reader.limit(transport.config().maxFrameBytes());
-            channel.pipeline().replace(this, "requests", receiver.connection(channel, hello));
+            ChannelHandler requests = hello.isForProbes()
+                    ? new ProbeReceiver(transport, Integer.parseInt(hello.from()))
+                    : receiver.connection(channel, hello);
+            channel.pipeline().replace(this, "requests", requests);
+            transport.watch(channel, hello.from());
             reader.resume();
             channel.writeAndFlush(Frames.welcome(
                             channel.alloc(),

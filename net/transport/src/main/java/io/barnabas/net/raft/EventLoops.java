@@ -58,7 +58,7 @@ final class EventLoops implements AutoCloseable {
         if (hello.lane() >= 0) {
             return dataLoops.get(hello.lane() % dataLoops.size());
         }
-        return hello.kind() == ChannelKind.CONTROL ? control() : nextData();
+        return hello.kind() == ChannelKind.CONTROL || hello.isForProbes() ? control() : nextData();
     }
 
     /** The thread that passes arrived heartbeats to Ratis. */

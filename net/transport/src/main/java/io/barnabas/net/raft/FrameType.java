@@ -29,9 +29,11 @@ enum FrameType {
     /** A message between partition replicas, as these write it. */
     REPLICAS(10),
     /** id (8), a request between nodes outside of Raft; answered by an {@link #ANSWER} or a {@link #FAILURE}. */
-    QUESTION(11);
+    QUESTION(11),
+    /** id (8), the body of a {@link ProbeLink}'s probe; answered by an {@link #ANSWER}, or not at all. */
+    PROBE(12);
 
-    private static final @Nullable FrameType[] BY_CODE = new FrameType[12];
+    private static final @Nullable FrameType[] BY_CODE = new FrameType[13];
 
     static {
         for (FrameType type : values()) {

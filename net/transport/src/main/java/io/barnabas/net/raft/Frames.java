@@ -86,7 +86,11 @@ final class Frames {
         return numbered(alloc, FrameType.QUESTION, id, question);
     }
 
-    /** The answer to a {@link #question}. */
+    static ByteBuf probe(ByteBufAllocator alloc, long id, ByteBuffer probe) {
+        return numbered(alloc, FrameType.PROBE, id, probe);
+    }
+
+    /** The answer to a {@link #question} or a {@link #probe}. */
     static ByteBuf answer(ByteBufAllocator alloc, long id, ByteBuffer answer) {
         return numbered(alloc, FrameType.ANSWER, id, answer);
     }

@@ -44,6 +44,9 @@ record Hello(
     /** The tag of the founding id of its metadata log; see {@link PeerDirectory}. */
     static final byte FOUNDING = 4;
 
+    /** The tag that marks the connection of a {@link ProbeLink}; its text is empty. */
+    static final byte PROBES = 5;
+
     /** For a connection that belongs to no lane. Releases before feature level 6 have only such ones. */
     static final int NO_LANE = -1;
 
@@ -66,6 +69,10 @@ record Hello(
     static final int MAX_BYTES = 1_024;
 
     private static final int MAGIC = 0xBA27ABA5;
+
+    boolean isForProbes() {
+        return fields.containsKey(PROBES) && AddressBook.isNodeId(from);
+    }
 
     void writeTo(ByteBuf out) {
         out.writeInt(MAGIC);

@@ -178,8 +178,8 @@ final class LinkOpener {
     /** Handles the outcome of one attempt to connect. */
     private final class Opening implements PeerDialer.Outcome, Greeting.Outcome {
 
-        private final Hello hello =
-                transport.hello(peer, kind, link.lane(), transport.peers().announcement());
+        private final Hello hello = transport.hello(
+                peer, kind, link.lane(), link.helloFields(transport.peers().announcement()));
         /** Why this node does not use the connection, though the other node has accepted it. */
         private @Nullable String rejected;
 
@@ -230,6 +230,7 @@ final class LinkOpener {
                         "connected to node {} ({} {})", peer, transport.config().kind(), kind);
                 problem = "";
             }
+            transport.watch(greeting.channel(), peer);
             link.opened(greeting);
         }
 

@@ -10,6 +10,8 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -37,6 +39,7 @@ final class PeerLink {
 
     private boolean flushing;
     private int lane = Hello.NO_LANE;
+    private boolean isForProbes;
 
     /** Handles the events of a link, on its event loop. */
     interface Events {
@@ -84,6 +87,21 @@ final class PeerLink {
 
     int lane() {
         return lane;
+    }
+
+    /** Makes this the link of a {@link ProbeLink}; before it is connected. */
+    PeerLink forProbes() {
+        isForProbes = true;
+        return this;
+    }
+
+    /** Returns the fields of the link's hello, given those that all connections have. */
+    Map<Byte, String> helloFields(Map<Byte, String> common) {
+        Map<Byte, String> fields = new HashMap<>(common);
+        if (isForProbes) {
+            fields.put(Hello.PROBES, "");
+        }
+        return fields;
     }
 
     EventLoop loop() {

@@ -1,6 +1,7 @@
 package io.barnabas.net.raft;
 
 import io.barnabas.net.tls.RenewedContext;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
 import java.util.Locale;
@@ -25,6 +26,7 @@ public final class RaftTransport {
     private final RecoveryCheck recovery;
     private final @Nullable RenewedContext accepting;
     private final @Nullable RenewedContext connecting;
+    private volatile Probes probes = Probes.NONE;
     private int users;
     private @Nullable EventLoops loops;
 
@@ -106,6 +108,24 @@ public final class RaftTransport {
 
     static RaftTransport of(Parameters parameters) {
         return parameters.getNonNull(PARAMETER, RaftTransport.class);
+    }
+
+    /** Sets the receiver of other nodes' probes. */
+    public void setProbes(Probes receiver) {
+        probes = receiver;
+    }
+
+    Probes probes() {
+        return probes;
+    }
+
+    /** Has an open connection with a node reset when it stalls. */
+    void watch(Channel channel, String peer) {
+        StallWatch.start(channel, () -> {
+            if (AddressBook.isNodeId(peer)) {
+                probes.stalled(Integer.parseInt(peer));
+            }
+        });
     }
 
     RaftTransportConfig config() {

@@ -70,7 +70,7 @@ final class RequestReceiver {
                     case APPEND -> append(frame, replies);
                     case HEARTBEATS -> heartbeats(frame, ctx.channel(), replies);
                     case CALL -> calls.call(frame, ctx.channel());
-                    case HELLO, WELCOME, REFUSED, APPEND_REPLIES, ANSWER, FAILURE, REPLICAS, QUESTION ->
+                    case HELLO, WELCOME, REFUSED, APPEND_REPLIES, ANSWER, FAILURE, REPLICAS, QUESTION, PROBE ->
                         throw new GarbageException(frame.type() + " is not a request");
                 }
             } catch (GarbageException | RuntimeException e) {
