@@ -18,6 +18,7 @@ final class LocalNetwork {
 
     private final Map<Integer, Node> nodes = new ConcurrentHashMap<>();
     private final Set<Integer> cutOff = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> dropsRecords = ConcurrentHashMap.newKeySet();
     private volatile Duration delay = Duration.ZERO;
 
     ReplicaNetwork of(int id) {
@@ -27,6 +28,11 @@ final class LocalNetwork {
     /** Nothing reaches a node or leaves it from now on, and nobody is told. */
     void cutOff(int id) {
         cutOff.add(id);
+    }
+
+    /** The frames with records that a node sends are lost from now on, while its other messages pass. */
+    void dropRecordsOf(int id) {
+        dropsRecords.add(id);
     }
 
     /** Every frame takes this long from now on. */
@@ -130,11 +136,17 @@ final class LocalNetwork {
 
             @Override
             public void tell(int node, List<ByteBuffer> frame) {
-                stream(node, frame);
+                send(node, frame);
             }
 
             @Override
             public void stream(int node, List<ByteBuffer> frame) {
+                if (!dropsRecords.contains(id)) {
+                    send(node, frame);
+                }
+            }
+
+            private void send(int node, List<ByteBuffer> frame) {
                 ByteBuffer whole = ByteBuffer.allocate(
                         frame.stream().mapToInt(ByteBuffer::remaining).sum());
                 frame.forEach(piece -> whole.put(piece.duplicate()));

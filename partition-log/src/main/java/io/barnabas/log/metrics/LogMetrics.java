@@ -1,5 +1,6 @@
 package io.barnabas.log.metrics;
 
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The latencies and counters of all replicas of a node. Any thread may record, without a lock. */
@@ -29,6 +30,17 @@ public final class LogMetrics {
 
     public final LongAdder framesSent = new LongAdder();
     public final LongAdder messagesSent = new LongAdder();
+
+    private final AtomicLongArray failovers = new AtomicLongArray(FailoverCause.values().length);
+
+    /** Counts a partition whose lost leader this node has replaced. */
+    public void failover(FailoverCause cause) {
+        failovers.incrementAndGet(cause.ordinal());
+    }
+
+    public long failovers(FailoverCause cause) {
+        return failovers.get(cause.ordinal());
+    }
 
     /** Counts a round that wrote {@code entries} entries of {@code bytes} bytes in all to a journal. */
     public void journalRound(int entries, long bytes) {

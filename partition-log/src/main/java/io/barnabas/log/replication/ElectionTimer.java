@@ -1,6 +1,8 @@
 package io.barnabas.log.replication;
 
 import io.barnabas.log.FlushMode;
+import io.barnabas.log.NetworkCondition;
+import io.barnabas.log.metrics.FailoverCause;
 import io.barnabas.log.replication.rules.DiskWatch;
 import io.barnabas.log.replication.rules.ElectionClock;
 import io.barnabas.log.replication.rules.Event;
@@ -14,12 +16,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts an election when the partition has no leader, and makes a leader step down that hears no majority or whose disk
- * stands still. Called on the replica's {@link Lane}.
+ * Starts an election when the partition has no leader, and makes a leader step down that hears no majority, whose disk
+ * stands still, or that commits nothing. Called on the replica's {@link Lane}.
  */
 final class ElectionTimer {
 
     private static final Logger LOG = LoggerFactory.getLogger(ElectionTimer.class);
+
+    /** Both times are in election timeouts, which count as at least a second. */
+    private static final int STALL_TIMEOUTS = 5;
+
+    private static final int YIELD_TIMEOUTS = 5;
+    private static final long SECOND_NS = 1_000_000_000L;
 
     private final ReplicaDriver driver;
     private final LocalReplica replica;
@@ -27,6 +35,9 @@ final class ElectionTimer {
     private final ElectionBackoff candidacy;
     private final ElectionClock clock;
     private final DiskWatch disk = new DiskWatch();
+
+    /** The end of the time in which the others can replace this replica, whose longer log would win every election. */
+    private long yieldsUntilNs = System.nanoTime();
 
     ElectionTimer(ReplicaDriver driver, LocalReplica replica, ReplicaEnvironment environment, ElectionClock clock) {
         this.clock = clock;
@@ -41,16 +52,24 @@ final class ElectionTimer {
         if (driver.state().role() instanceof Leading) {
             keepMajority();
             keepWriting(nowNs);
+            keepCommitting(nowNs, electionTimeoutNs);
             return;
         }
         if (driver.state().role() instanceof Following follower && !follower.lost()) {
             if (follower.history().isPresent() || awaitsLeader(follower, nowNs, electionTimeoutNs)) {
                 return;
             }
+            follower.leader()
+                    .ifPresent(leader -> driver.loseLeader(new FailoverLog.Loss(
+                            leader.node(), FailoverCause.CONNECTION_LOST, nowNs - electionTimeoutNs)));
             driver.happen(new Event.LeaderLost());
         }
         // Before the metadata has told of the partition, the replica does not know how many copies a record needs.
-        boolean mayWin = !disk.standsStill() && !yieldsToOtherDisks() && replica.mayStand() && hearsMajority();
+        boolean mayWin = nowNs - yieldsUntilNs >= 0
+                && !disk.standsStill()
+                && !yieldsToOtherDisks()
+                && replica.mayStand()
+                && hearsMajority();
         if (candidacy.isDue(clock.at(nowNs), electionTimeoutNs, replica.preference(), this::mayStand)) {
             clock.step();
             boolean stands = mayWin && driver.members().isVoter(driver.state().self());
@@ -94,6 +113,45 @@ final class ElectionTimer {
     }
 
     /**
+     * Steps down when records wait and none is committed, whatever the cause. A fenced leader gets no records, so it steps down
+     * when it cannot transfer its leadership. If the others could not commit without this replica either, it stays the leader:
+     * consumers can still read, and a follower may only be catching up.
+     */
+    private void keepCommitting(long nowNs, long electionTimeoutNs) {
+        if (!(driver.state().role() instanceof Leading leading)) {
+            return;
+        }
+        long timeoutNs = Math.max(electionTimeoutNs, SECOND_NS);
+        NetworkCondition network = environment.network().get();
+        boolean isStuck = driver.leader().waitedNs(nowNs) > STALL_TIMEOUTS * timeoutNs
+                || network.isFenced() && !driver.members().isMajority(member -> isReached(member, network));
+        if (isStuck && canCommit(member -> mayWork(member, leading, network))) {
+            LOG.warn("{}: resigning as leader because its records do not reach enough replicas", replica);
+            yieldsUntilNs = nowNs + YIELD_TIMEOUTS * timeoutNs;
+            driver.resignAtOnce();
+        }
+    }
+
+    private boolean isReached(ReplicaId member, NetworkCondition network) {
+        return environment.isAlive().test(member.node()) && !network.severed().contains(member.node());
+    }
+
+    /** Whether another member may be able to store records. Of one behind a failed route, nothing else is known. */
+    private boolean mayWork(ReplicaId member, Leading leading, NetworkCondition network) {
+        return !driver.space().isFull(member.node())
+                && (network.severed().contains(member.node())
+                        || leading.synced().containsKey(member)
+                                && environment.hasResponsiveDisks().test(member.node()));
+    }
+
+    /** Whether some members are a majority, and enough for {@code min.insync.replicas}. */
+    private boolean canCommit(Predicate<ReplicaId> counts) {
+        return driver.members().isMajority(counts)
+                && driver.members().current().stream().filter(counts).count()
+                        >= driver.state().minInsyncReplicas();
+    }
+
+    /**
      * Whether an fsync hangs, and the other replicas can elect a leader and commit without this one. With {@code
      * log.flush=async} the offsets show neither, because the page cache still takes records. A new epoch needs an fsync on each
      * replica that takes part, so giving way to disks that hang too would stop a partition that still works.
@@ -102,11 +160,7 @@ final class ElectionTimer {
         if (environment.flushMode() != FlushMode.ASYNC || !driver.log().isDiskHung()) {
             return false;
         }
-        Predicate<ReplicaId> isResponsive =
-                member -> environment.hasResponsiveDisks().test(member.node());
-        return driver.members().isMajority(isResponsive)
-                && driver.members().current().stream().filter(isResponsive).count()
-                        >= driver.state().minInsyncReplicas();
+        return canCommit(member -> environment.hasResponsiveDisks().test(member.node()));
     }
 
     private boolean hearsMajority() {

@@ -132,6 +132,22 @@ final class LeaderRole {
         }
     }
 
+    /** Returns for how long records have waited without any commit, or this leader has waited to serve clients. */
+    long waitedNs(long nowNs) {
+        LeaderTerm term = lead;
+        if (term == null) {
+            return 0;
+        }
+        return awaitsRoutes(term)
+                ? nowNs - term.electedNs()
+                : commits.waitedNs(term.epoch(), driver.state().highWatermark(), log.endOffset(), nowNs);
+    }
+
+    /** Whether a failed route may be the reason why the leader does not serve yet. */
+    private boolean awaitsRoutes(LeaderTerm term) {
+        return !term.isServing() && !environment.network().get().severed().isEmpty();
+    }
+
     /** Notes that nothing was outstanding until now, while no ticks came. */
     void wasIdle(long nowNs) {
         commits.isStalled(-1, 0, 0, nowNs);
@@ -144,6 +160,7 @@ final class LeaderRole {
         long end = state.log().endOffset();
         return term != null
                 && (term.hasUnsentWatermark()
+                        || awaitsRoutes(term)
                         || state.highWatermark() < end
                         || state.log().syncedOffset() < end);
     }

@@ -30,6 +30,7 @@ final class LeaderTerm {
     private static final long A_WHILE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final int epoch;
+    private final long electedNs = System.nanoTime();
     private final LatencyHistogram replication;
     private final PriorityQueue<Answer> answers = new PriorityQueue<>(Comparator.comparingLong(Answer::above));
     private final PriorityQueue<Answer> leaderOnly = new PriorityQueue<>(Comparator.comparingLong(Answer::above));
@@ -72,6 +73,10 @@ final class LeaderTerm {
 
     int epoch() {
         return epoch;
+    }
+
+    long electedNs() {
+        return electedNs;
     }
 
     /** Whether the leader is known to have all that earlier leaders committed, so that it serves clients. */

@@ -3,6 +3,7 @@ package io.barnabas.log.replication;
 import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.LedPartition;
 import io.barnabas.log.LogRemains;
+import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.directory.LogDirectoryStatus;
@@ -114,6 +115,9 @@ public interface PartitionHost extends AutoCloseable {
 
     /** Whether the replicas of this node hear the heartbeats of a node. A change of this is not in {@link #takeChanged}. */
     boolean isAlive(int node);
+
+    /** Passes on the current condition of the network. For one caller only. */
+    default void setNetwork(NetworkCondition condition) {}
 
     /**
      * Transfers leadership to a replica on another node, which must have nearly all of the log; completes when this node

@@ -1,10 +1,12 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.NetworkCondition;
+import io.barnabas.log.metrics.FailoverCause;
 import io.barnabas.log.replication.MessageCodec.Envelope;
 import io.barnabas.log.replication.rules.FailureDetector;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +44,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     private final Set<Integer> responsive = ConcurrentHashMap.newKeySet();
 
     private final BooleanSupplier areDisksResponsive;
+    private final FailoverLog failovers;
     private final ByteBuffer beat;
     private final Set<Integer> connected = ConcurrentHashMap.newKeySet();
     /** When the last frame from each node was read. */
@@ -52,6 +55,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     /** After a longer pause the other nodes may have taken this one for gone, and elected other leaders. */
     private volatile long longestNapNs;
 
+    private volatile NetworkCondition condition = NetworkCondition.GOOD;
     private volatile long lookedNs = System.nanoTime();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("replica-clock").factory());
@@ -63,7 +67,9 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             Lanes lanes,
             long peerTimeoutMs,
             Map<UUID, LocalReplica> replicas,
-            BooleanSupplier areDisksResponsive) {
+            BooleanSupplier areDisksResponsive,
+            FailoverLog failovers) {
+        this.failovers = failovers;
         this.nodeId = nodeId;
         this.network = network;
         this.lanes = lanes;
@@ -88,6 +94,24 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     void start() throws IOException {
         network.start(this);
         timer.scheduleAtFixedRate(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    NetworkCondition condition() {
+        return condition;
+    }
+
+    void setCondition(NetworkCondition next) {
+        NetworkCondition before = condition;
+        condition = next;
+        synchronized (watch) {
+            next.roundTripsMs().forEach(watch::setRoundTrip);
+        }
+        boolean isChanged =
+                next.isFenced() != before.isFenced() || !next.severed().equals(before.severed());
+        if (isChanged && !next.severed().isEmpty()) {
+            // Idle leaders may have to step down.
+            tellAll(ReplicaDriver::wantTick);
+        }
     }
 
     /** Whether a node is alive, as far as it is heard; this one always is. */
@@ -118,18 +142,19 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             if (ticks % TICKS_PER_BEAT == 0) {
                 connected.forEach(this::beat);
             }
-            List<Integer> silent;
+            Map<Integer, Long> silentMs = new HashMap<>();
             synchronized (watch) {
                 adaptTimeout();
                 readMs.forEach(watch::read);
-                silent = watch.silent(nowMs());
-                silent.forEach(alive::remove);
+                watch.silent(nowMs()).forEach(node -> silentMs.put(node, watch.timeoutOf(node)));
+                alive.removeAll(silentMs.keySet());
             }
-            silent.forEach(node -> {
+            silentMs.forEach((node, forMs) -> {
                 LOG.warn("node {} has stopped sending heartbeats", node);
                 network.forsake(node);
-                lost(node);
+                lost(node, FailoverCause.NO_HEARTBEATS, forMs);
             });
+            failovers.writeDue(System.nanoTime());
             if (fullPeers.expire(System.nanoTime())) {
                 tellAll(ReplicaDriver::fullPeersChanged);
             }
@@ -160,8 +185,10 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         lanes.wake();
     }
 
-    private void lost(int node) {
-        tellAll(running -> running.lost(node, System.nanoTime()));
+    private void lost(int node, FailoverCause cause, long agoMs) {
+        FailoverLog.Loss loss =
+                new FailoverLog.Loss(node, cause, System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(agoMs));
+        tellAll(running -> running.lost(loss, System.nanoTime()));
     }
 
     @Override
@@ -187,7 +214,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
             alive.remove(node);
         }
         LOG.info("the process of node {} has ended", node);
-        lost(node);
+        lost(node, FailoverCause.PROCESS_ENDED, 0);
     }
 
     @Override
@@ -252,7 +279,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         }
         if (another) {
             LOG.info("node {} has restarted", from);
-            lost(from);
+            lost(from, FailoverCause.PROCESS_ENDED, 0);
         }
     }
 

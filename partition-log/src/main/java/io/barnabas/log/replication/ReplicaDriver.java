@@ -4,6 +4,7 @@ import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.log.ReplicaStatus;
+import io.barnabas.log.metrics.FailoverCause;
 import io.barnabas.log.replication.rules.Effect;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.Members;
@@ -60,6 +61,9 @@ final class ReplicaDriver {
     private boolean isTickDue;
     /** The answer to clients' batches since the replica has stopped; null while it runs. */
     private AppendOutcome.@Nullable Refused stopped;
+
+    /** The loss of the last leader; null when another one has served since, or announced itself. */
+    private FailoverLog.@Nullable Loss loss;
 
     /** The high watermark that the leader has told this follower. */
     private volatile long leaderWatermark = UNKNOWN;
@@ -165,6 +169,10 @@ final class ReplicaDriver {
                 if (leader.serve()) {
                     show();
                     environment.elected().accept(replica);
+                    if (loss != null) {
+                        environment.failovers().replaced(replica.toString(), loss, System.nanoTime());
+                        loss = null;
+                    }
                 }
             }
             case Effect.LeadershipLost deposed -> leader.end(AppendRefusal.NOT_LEADER, replica + " lost leadership");
@@ -233,6 +241,9 @@ final class ReplicaDriver {
      * @param release as {@link ReplicaNetwork.Receiver#received}
      */
     void hear(ReplicaId from, Message message, ByteBuffer rest, Runnable release) {
+        if (message instanceof Message.SteppedDown || message instanceof Message.VoteRequest) {
+            noteLoss(new FailoverLog.Loss(from.node(), FailoverCause.STEPPED_DOWN, System.nanoTime()));
+        }
         if (message instanceof Message.TimeoutNow && !replica.mayStand()) {
             // Without its topic's settings a leader would take the local log for the whole one.
             release.run();
@@ -446,16 +457,29 @@ final class ReplicaDriver {
     }
 
     /** Handles the loss of another node, which has fallen silent or whose process has ended. */
-    void lost(int node, long nowNs) {
-        if (state.role() instanceof Following follower
-                && follower.leader().filter(followed -> followed.node() == node).isPresent()) {
-            happen(new Event.LeaderLost());
-        }
+    void lost(FailoverLog.Loss of, long nowNs) {
+        loseLeader(of);
         leader.lostNode();
         if (state.role() instanceof Leading) {
             wantTick();
         }
         tick(nowNs);
+    }
+
+    /** Gives up the leader, if it is on the node that was lost. */
+    void loseLeader(FailoverLog.Loss of) {
+        if (noteLoss(of)) {
+            happen(new Event.LeaderLost());
+        }
+    }
+
+    private boolean noteLoss(FailoverLog.Loss of) {
+        boolean isOfLeader =
+                state.leader().filter(followed -> followed.node() == of.node()).isPresent();
+        if (isOfLeader) {
+            loss = of;
+        }
+        return isOfLeader;
     }
 
     void connected(int node) {
@@ -502,6 +526,7 @@ final class ReplicaDriver {
         boolean settled = state.isSettled();
         if (settled) {
             watch.rest();
+            loss = state.role() instanceof Leading ? loss : null;
         }
         if (stopped == null && (!settled || state.role() instanceof Leading || space.isWaiting())) {
             wantTick();

@@ -2,6 +2,7 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.FlushMode;
+import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.metrics.LogMetrics;
@@ -13,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The settings and services that all replicas of a node share.
@@ -34,9 +36,11 @@ import java.util.function.LongSupplier;
  * @param isAlive whether a node is heard
  * @param hasResponsiveDisks whether another node is heard, and its disks sync without long delays
  * @param isAwake whether this process has been running of late, so that it may still lead
+ * @param network the condition of the network
  * @param fullPeers the replicas of other nodes that are on full disks
  * @param outOfSpace reopens the replicas that have stopped for lack of space
  * @param elected is given each replica that begins to serve as leader
+ * @param failovers is told of each replica that replaces a lost leader
  * @param changed collects the replicas that the node has to check
  * @param tier the threads and caches of tiered partitions
  * @param keyFilters whether the feature level allows key filters
@@ -60,9 +64,11 @@ record ReplicaEnvironment(
         IntPredicate isAlive,
         IntPredicate hasResponsiveDisks,
         BooleanSupplier isAwake,
+        Supplier<NetworkCondition> network,
         FullPeers fullPeers,
         OutOfSpaceReplicas outOfSpace,
         Consumer<LocalReplica> elected,
+        FailoverLog failovers,
         ChangedReplicas changed,
         TieredStorage tier,
         BooleanSupplier keyFilters,

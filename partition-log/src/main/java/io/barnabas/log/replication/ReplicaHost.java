@@ -4,6 +4,7 @@ import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.DynamicHostConfig;
 import io.barnabas.log.LedPartition;
 import io.barnabas.log.LogRemains;
+import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.compact.CleanerStatus;
@@ -92,8 +93,15 @@ public final class ReplicaHost implements PartitionHost {
         LogMetrics metrics = new LogMetrics();
         Lanes lanes = new Lanes(config, metrics);
         this.disks = new DiskWriters(config, directories, metrics, lanes::wake);
+        FailoverLog failovers = new FailoverLog(metrics);
         this.neighbours = new PeerMonitor(
-                config.nodeId(), config.network(), lanes, config.peerTimeoutMs(), replicas, disks::areResponsive);
+                config.nodeId(),
+                config.network(),
+                lanes,
+                config.peerTimeoutMs(),
+                replicas,
+                disks::areResponsive,
+                failovers);
         DecompressionBudget unpacking = new DecompressionBudget(config.unpacking());
         this.environment = new ReplicaEnvironment(
                 config.nodeId(),
@@ -113,9 +121,11 @@ public final class ReplicaHost implements PartitionHost {
                 neighbours::isAlive,
                 neighbours::hasResponsiveDisks,
                 neighbours::isAwake,
+                neighbours::condition,
                 neighbours.fullPeers(),
                 new OutOfSpaceReplicas(directories, this::reopen),
                 this::elected,
+                failovers,
                 new ChangedReplicas(),
                 new TieredStorage(
                         () -> dynamic.remote(),
@@ -455,6 +465,11 @@ public final class ReplicaHost implements PartitionHost {
     @Override
     public SetAsideStore setAside() {
         return directories.setAside();
+    }
+
+    @Override
+    public void setNetwork(NetworkCondition condition) {
+        neighbours.setCondition(condition);
     }
 
     @Override

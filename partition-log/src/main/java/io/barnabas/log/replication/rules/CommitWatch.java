@@ -12,11 +12,16 @@ public final class CommitWatch {
 
     /** Records the offsets of a leader, and returns whether records have waited too long without any commit. */
     public boolean isStalled(int leaderEpoch, long committed, long endOffset, long nowNs) {
+        return waitedNs(leaderEpoch, committed, endOffset, nowNs) > TIMEOUT_NS;
+    }
+
+    /** Records the offsets of a leader, and returns for how long records have waited without any commit. */
+    public long waitedNs(int leaderEpoch, long committed, long endOffset, long nowNs) {
         if (leaderEpoch != epoch || committed != highWatermark || committed >= endOffset) {
             epoch = leaderEpoch;
             highWatermark = committed;
             sinceNs = nowNs;
         }
-        return nowNs - sinceNs > TIMEOUT_NS;
+        return nowNs - sinceNs;
     }
 }

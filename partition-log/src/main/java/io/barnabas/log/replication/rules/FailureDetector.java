@@ -17,7 +17,11 @@ public final class FailureDetector {
     /** With more replicas than this on a node, the timeout grows in proportion. */
     private static final int MANY_REPLICAS = 20_000;
 
+    /** A heartbeat whose packet is lost twice arrives about this many round trips late. */
+    private static final int ROUND_TRIPS = 6;
+
     private long peerTimeoutMs;
+    private final Map<Integer, Long> roundTripsMs = new HashMap<>();
     private final long intervalMs;
     private final Map<Integer, Heard> nodes = new HashMap<>();
     private long lookedMs;
@@ -47,6 +51,16 @@ public final class FailureDetector {
     /** Changes how long a node may be silent. */
     public void setTimeout(long timeoutMs) {
         peerTimeoutMs = timeoutMs;
+    }
+
+    /** Notes the round-trip time to a node. */
+    public void setRoundTrip(int node, long roundTripMs) {
+        roundTripsMs.put(node, roundTripMs);
+    }
+
+    /** Returns how long a node may be silent. */
+    public long timeoutOf(int node) {
+        return peerTimeoutMs + ROUND_TRIPS * roundTripsMs.getOrDefault(node, 0L);
     }
 
     /**
@@ -84,7 +98,7 @@ public final class FailureDetector {
         }
         List<Integer> silent = new ArrayList<>();
         nodes.forEach((node, heard) -> {
-            if (nowMs - heard.atMs() > peerTimeoutMs) {
+            if (nowMs - heard.atMs() > timeoutOf(node)) {
                 silent.add(node);
             }
         });

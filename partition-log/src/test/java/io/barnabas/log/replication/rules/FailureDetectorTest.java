@@ -61,4 +61,15 @@ class FailureDetectorTest {
         assertThat(watch.heard(2, PROCESS, 100)).isFalse();
         assertThat(watch.heard(2, new UUID(1, 2), 200)).isTrue();
     }
+
+    @Test
+    void aDistantNodeMayBeSilentForLonger() {
+        watch.setRoundTrip(2, 150);
+        watch.heard(2, PROCESS, 0);
+        watch.heard(3, PROCESS, 0);
+        looksUntil(100, 1_000);
+        assertThat(watch.silent(1_100)).containsExactly(3);
+        looksUntil(1_200, 1_900);
+        assertThat(watch.silent(2_000)).containsExactly(2);
+    }
 }

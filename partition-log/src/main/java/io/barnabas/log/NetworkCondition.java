@@ -1,0 +1,16 @@
+package io.barnabas.log;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What a node has learned about its network beyond the heartbeats of its replicas.
+ *
+ * @param roundTripsMs the round-trip times to other nodes, for which timeouts allow
+ * @param severed the nodes that are running, but cannot exchange records with this one in at least one direction
+ * @param isFenced whether the other nodes send no clients to this one
+ */
+public record NetworkCondition(Map<Integer, Long> roundTripsMs, Set<Integer> severed, boolean isFenced) {
+
+    public static final NetworkCondition GOOD = new NetworkCondition(Map.of(), Set.of(), false);
+}
