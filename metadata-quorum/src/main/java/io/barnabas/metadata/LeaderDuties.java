@@ -69,6 +69,9 @@ final class LeaderDuties implements AutoCloseable {
     private final Map<RaftPeerId, Long> seenMs = new HashMap<>();
 
     private CompletableFuture<?> invitation = CompletableFuture.completedFuture(null);
+    private CompletableFuture<?> steppingDown = CompletableFuture.completedFuture(null);
+    private volatile long roundTripMs;
+    private volatile boolean mayLead = true;
 
     /**
      * Creates duties that begin with {@link #start}.
@@ -93,6 +96,12 @@ final class LeaderDuties implements AutoCloseable {
         timer.scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
+    /** See {@link MetadataQuorum#setNetwork}. */
+    void setNetwork(long longestRoundTripMs, boolean isFitToLead) {
+        roundTripMs = longestRoundTripMs;
+        mayLead = isFitToLead;
+    }
+
     boolean heartbeat(MetadataImage image, int nodeId, long epoch) {
         synchronized (liveness) {
             return liveness.heartbeat(image, nodeId, epoch, clockMs.getAsLong());
@@ -114,7 +123,10 @@ final class LeaderDuties implements AutoCloseable {
             standOrRest(division);
             settle(division);
             dialAbsentNodes(division);
-            if (!division.getInfo().isLeaderReady()) {
+            if (!mayLead && division.getInfo().isLeader() && steppingDown.isDone()) {
+                steppingDown = quorum.stepDown();
+            }
+            if (!mayLead || !division.getInfo().isLeaderReady()) {
                 return;
             }
             if (verdicts.isDone()) {
@@ -130,7 +142,7 @@ final class LeaderDuties implements AutoCloseable {
     }
 
     /**
-     * Keeps this node from standing for election while it has no vote. Ratis makes a listener a voter when the
+     * Keeps this node from standing for election while it has no vote, or may not lead. Ratis makes a listener a voter when the
      * configuration says so, but a voter that loses its vote keeps its old role until it restarts. It would then stand
      * for election some day, find that it has no vote, and shut down. While its vote is being taken, the other voters
      * may still need it to elect a leader. A node that catches up passes through old configurations, in which it may have
@@ -141,7 +153,9 @@ final class LeaderDuties implements AutoCloseable {
             stored.markComplete();
             catchUpIndex = -1;
         }
-        boolean votes = catchUpIndex < 0 && Members.of(division.getRaftConf()).hasVoter(division.getId());
+        boolean votes = mayLead
+                && catchUpIndex < 0
+                && Members.of(division.getRaftConf()).hasVoter(division.getId());
         if (votes == (division == resting)) {
             quorum.standForElection(votes);
             resting = votes ? null : division;
@@ -149,12 +163,14 @@ final class LeaderDuties implements AutoCloseable {
     }
 
     /**
-     * Adapts the division's election timeouts to how long leaders last. A new division begins with the configured
+     * Adapts the division's election timeouts to the round-trip time, and to how long leaders last. A new division begins with the configured
      * timeouts.
      */
     private void settle(RaftServer.Division division) {
         DivisionInfo info = division.getInfo();
-        int factor = adaptiveTimeout.look(clockMs.getAsLong(), info.getCurrentTerm(), info.getLeaderId() != null);
+        int factor = Math.max(
+                adaptiveTimeout.look(clockMs.getAsLong(), info.getCurrentTerm(), info.getLeaderId() != null),
+                adaptiveTimeout.factorFor(roundTripMs));
         if (((DivisionPropertiesImpl) division.properties()).stretch(factor)) {
             LOG.info(
                     "the election timeouts of the metadata quorum are now {} times the configured"

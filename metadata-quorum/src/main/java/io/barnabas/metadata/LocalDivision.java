@@ -140,7 +140,8 @@ final class LocalDivision {
         }
     }
 
-    private CompletableFuture<Boolean> transfer(@Nullable RaftPeerId successor) {
+    /** Completes with whether this node has handed the leadership to a successor, or without one has stepped down. */
+    CompletableFuture<Boolean> transfer(@Nullable RaftPeerId successor) {
         try {
             return server.transferLeadershipAsync(new TransferLeadershipRequest(
                             clientId,

@@ -68,6 +68,14 @@ public interface MetadataQuorum extends AutoCloseable {
      */
     CompletableFuture<Void> resignLeadership();
 
+    /**
+     * Tells the quorum about this node's network.
+     *
+     * @param roundTripMs the longest round-trip time to a voter, for which the election timeouts are lengthened
+     * @param mayLead false makes this node step down and stay out of elections, which it still votes in
+     */
+    default void setNetwork(long roundTripMs, boolean mayLead) {}
+
     @Override
     void close();
 

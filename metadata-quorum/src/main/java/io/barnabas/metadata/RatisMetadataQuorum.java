@@ -407,6 +407,16 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     }
 
     @Override
+    public void setNetwork(long roundTripMs, boolean mayLead) {
+        duties.setNetwork(roundTripMs, mayLead);
+    }
+
+    /** Gives up the leadership without a successor, which would have to receive the whole log first. */
+    CompletableFuture<?> stepDown() {
+        return local.transfer(null);
+    }
+
+    @Override
     public void close() {
         duties.close();
         threads.shutdownNow();

@@ -72,6 +72,14 @@ public final class AdaptiveElectionTimeout {
         return factor;
     }
 
+    /**
+     * Returns the least factor on a long route. A heartbeat whose packet is lost twice arrives several round trips late, and
+     * the shortest timeout is usually half of the longest. Round trips below a fiftieth of the timeout need nothing.
+     */
+    public int factorFor(long roundTripMs) {
+        return 50 * roundTripMs < timeoutMs ? 1 : Math.clamp(1 + Math.ceilDiv(12 * roundTripMs, timeoutMs), 1, MOST);
+    }
+
     private void change(long nowMs, int next) {
         factor = next;
         shortReigns = 0;

@@ -2,6 +2,7 @@ package io.barnabas.metadata.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class AdaptiveElectionTimeoutTest {
@@ -89,5 +90,12 @@ class AdaptiveElectionTimeoutTest {
         for (long end = nowMs + forMs; nowMs < end; nowMs += 100) {
             factor = adaptiveTimeout.look(nowMs, term, led);
         }
+    }
+
+    @Test
+    void onlyALongRouteLengthensTheTimeouts() {
+        AdaptiveElectionTimeout usual = new AdaptiveElectionTimeout(1_000, 0);
+        assertThat(LongStream.of(0, 19, 40, 150, 10_000).mapToInt(usual::factorFor))
+                .containsExactly(1, 1, 2, 3, AdaptiveElectionTimeout.MOST);
     }
 }

@@ -81,7 +81,9 @@ public final class FeatureLevels {
         /** The stored delivery counts of share groups mark rejected records that wait for their dead letters. */
         REJECTED_RECORDS(9, "dead letters of rejected records that are retried after a change of leader"),
         /** Recovery epochs have ancestors, and the metadata has commands that begin a new history. */
-        HISTORIES(9, "precautions after a recovery, a failover or a restore");
+        HISTORIES(9, "precautions after a recovery, a failover or a restore"),
+        /** Nodes probe each other's ports, which earlier releases do not answer. */
+        NETWORK_PROBES(9, "detection of failed routes between nodes");
 
         private final int level;
         private final String words;
