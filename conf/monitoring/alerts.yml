@@ -123,6 +123,40 @@ groups:
         annotations:
           summary: A node keeps files that may hold the last copy of records
           description: "They use disk space until you restore or delete them. See docs/operate/recover/set-aside-files.md."
+      - alert: NetworkHasFault
+        expr: sum(barnabas_health_findings{kind="network_fault"}) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: Running nodes cannot reach each other
+          description: "'barnabas status' and barnabas_peer_reachable name the nodes and the port. See docs/operate/recover/network-fault.md."
+      - alert: LargePacketsAreLost
+        expr: barnabas_peer_large_packets_lost > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Large packets from {{ $labels.instance }} do not reach node {{ $labels.peer }}"
+          description: "Check the MTU between the two machines. See docs/operate/recover/network-fault.md."
+      - alert: RoundTripIsLong
+        expr: barnabas_peer_round_trip_seconds > 0.2
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A round trip from {{ $labels.instance }} to node {{ $labels.peer }} takes {{ $value }} s"
+          description: "The timeouts between nodes adapt to at most 0.2 s. See docs/operate/recover/network-fault.md."
+      - alert: ClockIsWrong
+        expr: sum(barnabas_health_findings{kind="clock_wrong"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The clocks of the nodes differ
+          description: "'barnabas status' names the node. Check the time synchronization of its machine."
+      - alert: FailoversRepeat
+        expr: changes(barnabas_partition_failovers_total{cause!="process_ended"}[30m]) > 3
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} keeps replacing leaders on nodes that are running"
+          description: "Its log has a line with the cause of each failover. See docs/operate/recover/network-fault.md."
       - alert: DiskIsSlow
         expr: sum(barnabas_health_findings{kind="disk_slow"}) > 0
         for: 2m

@@ -33,22 +33,22 @@ class ArchitectureTest {
             assembly    | node            | node.data node.settings node.rules api http metrics health backup schema
                         |                 | share transaction kafka storage config client telemetry security.access
                         |                 | security.login security.quota proto raft tls (root) node.recovery balance offsets
-                        |                 | link.report link delay find clock
+                        |                 | link.report link delay find clock network
                         | node.container  | node.data node.settings text
                         | node.recovery   | node.data node.settings health kafka config client security.access raft (root) topic
                         |                 | text backup
                         | node.data       | node.settings config raft (root)
                         | node.settings   | kafka config security.access security.login text raft frame tls (root)
-                        | node.rules      | link.status
+                        | node.rules      | link.status network
             handlers    | api             | health schema share kafka storage config client telemetry security.access
                         |                 | security.login security.quota text frame (root) balance offsets link.status mirror
                         |                 | delay delay.intake clock
                         | http            | metrics health schema share topic kafka config client manual telemetry
                         |                 | security.access security.login security.quota text proto tls (root) schema.rules
                         |                 | schema.format balance link.status link.message link.failover find security.quota
-            services    | metrics         | health balance kafka config client security.access tls link.status link.report
+            services    | metrics         | health balance kafka config client security.access tls link.status link.report network
                         | balance         | kafka config client text (root)
-                        | health          | backup kafka config client security.access text link.status link.report
+                        | health          | backup kafka config client security.access text link.status link.report network
                         | find            | schema kafka client security.access security.login security.quota text (root)
                         |                 | schema.rules schema.format backup config
                         | backup          | kafka storage config client security.access (root)
@@ -71,7 +71,7 @@ class ArchitectureTest {
                         | link.status     | kafka config client text link.report link.source
             topics      | topic           | kafka storage config client (root)
             connections | kafka           | config client telemetry security.access security.login security.quota text
-                        |                 | proto frame tls (root) offsets link.report link.message clock
+                        |                 | proto frame tls (root) offsets link.report link.message clock network
             copies      | mirror          | compare config client text (root)
                         | compare         | client (root)
                         | link.source     | client link.report (root)
@@ -79,6 +79,7 @@ class ArchitectureTest {
             support     | storage         | config (root)
                         | offsets         | (root)
                         | config          | security.login text
+                        | network         | proto raft (root)
                         | clock           | client
                         | client          | text schema.format
                         | delay.header    | text

@@ -86,7 +86,7 @@ public final class NodeKeys {
     public static final Setting<Integer> ELECTION_TIMEOUT_MAX_MS =
             QUORUM.add("metadata.election.timeout.max.ms", integer(51, DAY_MS), 1000, """
             Maximum election timeout of the metadata quorum. If the leader changes often, as on an overloaded
-            machine, the minimum and the maximum increase automatically by a factor of up to eight.""");
+            machine, or if round trips are long, the minimum and the maximum increase automatically by a factor of up to eight.""");
 
     private static final SettingTable CLIENTS = new SettingTable("Client listeners", "");
 
@@ -312,14 +312,15 @@ public final class NodeKeys {
             Time without a heartbeat from a node after which the partitions that it leads elect new leaders. A node
             whose process has exited is detected immediately. A smaller value makes failover faster, but causes more
             unnecessary elections on a busy machine. On a node with more than 20,000 replicas, the timeout grows in
-            proportion to their number.""");
+            proportion to their number. Six round-trip times are added. A leader that commits nothing steps down
+            after five times this value, but not before 5 s.""");
     public static final Setting<Integer> BROKER_HEARTBEAT_INTERVAL_MS =
             REPLICATION.add("broker.heartbeat.interval.ms", integer(10, DAY_MS), 500, """
             Interval at which the node sends heartbeats to the metadata quorum.""");
     public static final Setting<Integer> BROKER_SESSION_TIMEOUT_MS =
             REPLICATION.add("broker.session.timeout.ms", integer(100, DAY_MS), 3000, """
             Time without a heartbeat after which the metadata quorum fences a node. Clients are no longer directed to
-            a fenced node, and its groups move to other coordinators. A node whose process has exited is fenced
+            a fenced node, and its groups and leaderships move to other nodes. A node whose process has exited is fenced
             immediately. Partitions elect new leaders earlier, after partition.node.timeout.ms.""");
     public static final Setting<Boolean> AUTO_LEADER_REBALANCE_ENABLE =
             REPLICATION.add("auto.leader.rebalance.enable", bool(), true, """

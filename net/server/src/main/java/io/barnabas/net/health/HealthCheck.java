@@ -15,6 +15,7 @@ import io.barnabas.net.health.rules.DeletionHoldFindings;
 import io.barnabas.net.health.rules.Finding;
 import io.barnabas.net.health.rules.HealthRule;
 import io.barnabas.net.health.rules.LinkFindings;
+import io.barnabas.net.health.rules.NetworkFindings;
 import io.barnabas.net.health.rules.Observation;
 import io.barnabas.net.health.rules.RecoveryFindings;
 import io.barnabas.net.health.rules.Verdict;
@@ -69,6 +70,7 @@ public final class HealthCheck {
                 .thenApply(seen -> access.allowsCluster(Operation.DESCRIBE)
                         ? HealthRule.verdict(seen.cluster())
                                 .with(DeletionHoldFindings.of(broker.quorum().image()))
+                                .with(NetworkFindings.of(broker.network()))
                                 .with(LinkFindings.of(seen.links()))
                                 .with(otherHistories())
                         : HealthRule.verdict(
@@ -135,7 +137,8 @@ public final class HealthCheck {
                 broker.quorum().status().voters().stream()
                         .map(QuorumStatus.Member::nodeId)
                         .collect(Collectors.toSet()),
-                !broker.isCutOff(),
+                // A node that has fenced itself is cut off too, but may know a leader.
+                !broker.isCutOff() || broker.quorum().status().leader() >= 0,
                 balancing(image, defaults),
                 image.topics().values().stream()
                         .map(topic -> ClusterLayout.Topic.of(

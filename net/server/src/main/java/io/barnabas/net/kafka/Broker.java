@@ -11,6 +11,7 @@ import io.barnabas.net.client.StorageCondition;
 import io.barnabas.net.clock.ClusterClock;
 import io.barnabas.net.config.NodeSettings;
 import io.barnabas.net.link.report.LinkReporters;
+import io.barnabas.net.network.rules.NetworkState;
 import io.barnabas.net.offsets.OffsetsView;
 import io.barnabas.net.telemetry.ClientReports;
 import java.util.HashMap;
@@ -60,10 +61,15 @@ public interface Broker {
     PartitionReplica.Leadership leaderOf(UUID topicId, int partition);
 
     /**
-     * Whether this node has known no leader of the metadata quorum for longer than an election takes. Its view of the
+     * Whether this node has known no leader of the metadata quorum for longer than an election takes, or has fenced itself. Its view of the
      * cluster is then old, and most likely another node knows better.
      */
     boolean isCutOff();
+
+    /** The state of the network between the nodes. */
+    default NetworkState network() {
+        return NetworkState.UNKNOWN;
+    }
 
     /** Returns why a listener's TLS could not run with these settings of the node; empty when it could. Reads files. */
     Optional<String> tlsError(String listener, Map<String, String> settings);

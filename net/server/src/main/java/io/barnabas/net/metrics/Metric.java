@@ -49,6 +49,38 @@ public enum Metric {
             "barnabas_feature_level_newest",
             "Highest feature level that this node's release supports. If it is above the cluster's level, an "
                     + "upgrade has not been finished."),
+    PEER_REACHABLE(
+            Subject.NODE,
+            Type.GAUGE,
+            "barnabas_peer_reachable",
+            "0 if the metadata or replication port of another node has not answered this node for two seconds, otherwise 1.",
+            "peer",
+            "port"),
+    PEER_LARGE_PACKETS_LOST(
+            Subject.NODE,
+            Type.GAUGE,
+            "barnabas_peer_large_packets_lost",
+            "1 if small packets of this node reach another node and large ones do not, as with a wrong MTU.",
+            "peer"),
+    PEER_ROUND_TRIP(
+            Subject.NODE,
+            Type.GAUGE,
+            "barnabas_peer_round_trip_seconds",
+            "Shortest round-trip time to another node in the last eight seconds.",
+            "peer"),
+    PEER_CLOCK_OFFSET(
+            Subject.NODE,
+            Type.GAUGE,
+            "barnabas_peer_clock_offset_seconds",
+            "System clock of another node minus that of this node.",
+            "peer"),
+    FAILOVERS(
+            Subject.NODE,
+            Type.COUNTER,
+            "barnabas_partition_failovers",
+            "Number of times that this node has replaced the lost leader of a partition. The causes are process_ended, "
+                    + "no_heartbeats, connection_lost and stepped_down.",
+            "cause"),
     LEADER_COUNT(
             Subject.NODE,
             Type.GAUGE,

@@ -78,6 +78,7 @@ public final class NodeMetrics {
         partitions(view, all);
         quorum(view, all);
         directories(all);
+        all.addAll(NetworkMetrics.of(broker.network(), broker.partitions().metrics()));
         all.addAll(KeyFilterMetrics.of(broker.partitions().replicas()));
         all.addAll(StorageMetrics.of(broker, byPartition));
         all.addAll(ScheduleMetrics.of(broker.schedules()));

@@ -8,6 +8,7 @@ import io.barnabas.metadata.group.GroupCoordinatorConfig;
 import io.barnabas.metadata.group.NodeGroupCoordinator;
 import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.net.ConnectionLimit;
+import io.barnabas.net.PeerRpc;
 import io.barnabas.net.balance.Balancer;
 import io.barnabas.net.clock.ClusterClock;
 import io.barnabas.net.config.GroupConfigs;
@@ -94,12 +95,13 @@ final class ClientParts {
                 .repeatOn(control);
     }
 
-    MarkerWriter markerWriter(MetadataQuorum quorum, PartitionHost host, LedPartitions led, ReplicaLinks links) {
+    MarkerWriter markerWriter(
+            MetadataQuorum quorum, PartitionHost host, LedPartitions led, ReplicaLinks links, PeerRpc nodes) {
         MarkerWriter.Leaders leaders =
                 partition -> NodeBroker.leaderOf(quorum, host, partition.topicId(), partition.partition())
                         .leader();
         return new MarkerWriter(
-                config.nodeId(), quorum, leaders, led, links, links.eventLoops().getFirst());
+                config.nodeId(), quorum, leaders, led, nodes, links.eventLoops().getFirst());
     }
 
     GroupCoordinator openGroups(MetadataQuorum quorum, SettingsWatch settings, MarkerWriter markers, StateBudget budget)
@@ -128,7 +130,7 @@ final class ClientParts {
             MetadataQuorum quorum,
             GroupCoordinator groups,
             PartitionHost host,
-            ReplicaLinks links,
+            PeerRpc nodes,
             CompletableFuture<PeerRequests.Answers> clients,
             EncryptedListeners encrypted,
             StateBudget budget)
@@ -139,14 +141,14 @@ final class ClientParts {
                 GroupConfigs.OFFSETS_TOPIC_NUM_PARTITIONS.in(config.broker().explicit()),
                 OffsetsView.Limits.ofHeap(context.memory().heap()));
         stopSteps.add("the view of the groups", offsets::close);
-        CoordinatorClient coordinators = new CoordinatorClient(config.nodeId(), quorum, groups, links);
+        CoordinatorClient coordinators = new CoordinatorClient(config.nodeId(), quorum, groups, nodes);
         return new NodeBroker(
                 config.nodeId(),
                 quorum,
                 groups,
                 offsets,
                 coordinators::ask,
-                new PeerRequests(config.nodeId(), links, clients),
+                new PeerRequests(config.nodeId(), nodes, clients),
                 new TopicTraffic(),
                 new ClientReports(),
                 new LinkReporters(),
@@ -157,6 +159,7 @@ final class ClientParts {
                 host,
                 new StorageConditions(quorum, context.storage(), host),
                 cluster::isCutOff,
+                cluster::network,
                 encrypted,
                 budget,
                 config.broker());

@@ -16,6 +16,8 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.network.NetworkMonitor;
+import io.barnabas.net.network.rules.NetworkState;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.FileNeeds;
@@ -33,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -56,6 +59,8 @@ final class ClusterParts {
     private final StopSteps stopSteps;
     private final Consumer<String> giveUp;
     private volatile @Nullable Membership membership;
+    private @Nullable RaftTransport metadataTransport;
+    private volatile @Nullable NetworkMonitor monitor;
 
     /** {@code giveUp} stops the node, and is given the reason. */
     ClusterParts(NodeContext context, Consumer<String> giveUp) {
@@ -72,14 +77,14 @@ final class ClusterParts {
                 .forEach(voter -> voters.put(voter.nodeId(), voter.address().toString()));
         QuorumPeers peers = new QuorumPeers(config, context.incarnation(), this::isEstablished, giveUp);
         stopSteps.add("the addresses of the nodes", peers::close);
-        Parameters transport = new RaftTransport(
+        metadataTransport = new RaftTransport(
                         RaftSettings.metadataTransport(
                                 config,
                                 directory.identity().clusterId(),
                                 context.memory().quorum()),
                         peers.directory())
-                .guardedBy(recovery)
-                .parameters();
+                .guardedBy(recovery);
+        Parameters transport = metadataTransport.parameters();
         MetadataQuorum quorum = RatisMetadataQuorum.open(new MetadataQuorumConfig(
                 config.nodeId(),
                 voters,
@@ -101,7 +106,7 @@ final class ClusterParts {
 
     /** Creates the connections over which the partitions are replicated. */
     ReplicaLinks links(DataDirectory directory, MetadataQuorum quorum, NodeRecovery recovery) throws IOException {
-        return new ReplicaLinks(new RaftTransport(
+        RaftTransport transport = new RaftTransport(
                         RaftSettings.partitionTransport(
                                 config,
                                 directory.identity().clusterId(),
@@ -109,7 +114,15 @@ final class ClusterParts {
                         new RegisteredPeers(
                                 config.raft().partitionAddress().toString(),
                                 node -> quorum.image().node(node).map(NodeInfo::partitionAddress)))
-                .guardedBy(recovery));
+                .guardedBy(recovery);
+        monitor = new NetworkMonitor(
+                config.nodeId(), quorum::image, this::isHeard, Objects.requireNonNull(metadataTransport), transport);
+        return new ReplicaLinks(transport);
+    }
+
+    NetworkState network() {
+        NetworkMonitor running = monitor;
+        return running == null ? NetworkState.UNKNOWN : running.state();
     }
 
     PartitionHost openPartitions(DataDirectories directories, MetadataQuorum quorum, ReplicaLinks links)
@@ -204,7 +217,7 @@ final class ClusterParts {
 
     boolean isCutOff() {
         Membership member = membership;
-        return member != null && member.isCutOff();
+        return member != null && (member.isCutOff() || member.isWithdrawn());
     }
 
     /** Starts the background tasks of a registered node: the reconciler and the duties. */
@@ -228,7 +241,10 @@ final class ClusterParts {
                 host,
                 config.leaderBalance(),
                 config.log().lagTime(),
+                this::network,
                 System::nanoTime);
+        NetworkMonitor probes = Objects.requireNonNull(monitor);
+        stopSteps.add("the probes of the network", probes::close);
         // The work of these duties grows with the number of partitions, and must not delay heartbeats.
         ScheduledThreadPoolExecutor partitions = context.startDutyThread("partition-duties");
         List<ScheduledFuture<?>> duties = List.of(
@@ -239,6 +255,9 @@ final class ClusterParts {
                 readiness.duty().repeatOn(partitions),
                 isr.duty().repeatOn(partitions),
                 new SetAsideCleaner(broker).duty().repeatOn(context.startDutyThread("set-aside-cleaner")),
+                new NetworkDuty(config.nodeId(), probes, quorum, host, Objects.requireNonNull(membership))
+                        .duty()
+                        .repeatOn(control),
                 topics.duty().repeatOn(control),
                 ClientSecurity.tokenExpiry(config, quorum).repeatOn(control));
         stopSteps.add("the duties", () -> duties.forEach(duty -> duty.cancel(false)));

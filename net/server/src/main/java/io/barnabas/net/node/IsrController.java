@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.network.rules.NetworkState;
 import io.barnabas.net.node.rules.IsrChange;
 import io.barnabas.net.node.rules.IsrSchedule;
 import io.barnabas.net.node.rules.PreferredLeaderRule;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +54,7 @@ final class IsrController {
     private final MetadataQuorum quorum;
     private final PartitionHost host;
     private final LeaderBalance balance;
+    private final Supplier<NetworkState> network;
     private final LongSupplier clockNs;
     private final IsrSchedule schedule;
     private final Set<UUID> transferring = ConcurrentHashMap.newKeySet();
@@ -75,7 +78,9 @@ final class IsrController {
             PartitionHost host,
             LeaderBalance balance,
             Duration lagTime,
+            Supplier<NetworkState> network,
             LongSupplier clockNs) {
+        this.network = network;
         this.nodeId = nodeId;
         this.quorum = quorum;
         this.host = host;
@@ -94,7 +99,8 @@ final class IsrController {
         int room = proposing ? 0 : MOST_CHANGES_AT_ONCE;
         List<UUID> changed = host.takeChanged();
         MetadataImage image = quorum.image();
-        Set<UUID> due = schedule.due(image, changed, host::isAlive, now);
+        Set<UUID> due =
+                schedule.due(image, changed, host::isAlive, network.get().fencedBy(), now);
         for (UUID id = ended.poll(); id != null; id = ended.poll()) {
             due.add(id);
         }
@@ -190,7 +196,7 @@ final class IsrController {
         IsrChange step = IsrChange.of(
                 partition, nodeId, own.get(), image::isLive, isGone.or(schedule.lagging(id, own.get(), now)));
         return step instanceof IsrChange.Rest
-                ? PreferredLeaderRule.handOver(image, partition, nodeId, own.get(), balanceNow)
+                ? PreferredLeaderRule.handOver(image, partition, nodeId, own.get(), balanceNow, network.get())
                         .<IsrChange>map(IsrChange.TransferLeadership::new)
                         .orElse(step)
                 : step;

@@ -64,6 +64,9 @@ final class Membership {
     /** When this node last knew a leader of the metadata quorum. */
     private volatile long ledNs = System.nanoTime();
 
+    /** Whether this node sends no heartbeats, so that it stays fenced. */
+    private volatile boolean isWithdrawn;
+
     private long complainedNs = System.nanoTime() - COMPLAIN_EVERY_NS;
 
     Membership(
@@ -219,7 +222,7 @@ final class Membership {
         if (isLed()) {
             ledNs = System.nanoTime();
         }
-        if (state != State.MEMBER || heartbeatsInFlight.get() >= MAX_HEARTBEATS_IN_FLIGHT) {
+        if (state != State.MEMBER || isWithdrawn || heartbeatsInFlight.get() >= MAX_HEARTBEATS_IN_FLIGHT) {
             return;
         }
         heartbeatsInFlight.incrementAndGet();
@@ -270,6 +273,26 @@ final class Membership {
      */
     boolean isHeard() {
         return System.nanoTime() - heardNs < sessionTimeout.toNanos();
+    }
+
+    /** Has this node fenced although its heartbeats may still pass, or lets it return. */
+    void setWithdrawn(boolean withdrawn) {
+        if (withdrawn == isWithdrawn || state != State.MEMBER && withdrawn) {
+            return;
+        }
+        isWithdrawn = withdrawn;
+        if (withdrawn) {
+            LOG.warn("this node fences itself: its connections with a majority of the voters do not work");
+            // If this fails, the missing heartbeats have the same effect a little later.
+            quorum.propose(new MetadataCommand.FenceNode(registration.nodeId(), epoch));
+        } else {
+            LOG.info("this node sends heartbeats again");
+        }
+    }
+
+    /** See {@link #setWithdrawn}; from any thread. */
+    boolean isWithdrawn() {
+        return isWithdrawn;
     }
 
     private boolean isLed() {

@@ -19,6 +19,7 @@ import io.barnabas.net.kafka.RecordMemory;
 import io.barnabas.net.kafka.TopicTraffic;
 import io.barnabas.net.kafka.Transactions;
 import io.barnabas.net.link.report.LinkReporters;
+import io.barnabas.net.network.rules.NetworkState;
 import io.barnabas.net.offsets.OffsetsView;
 import io.barnabas.net.telemetry.ClientReports;
 import java.util.Map;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** The parts of a node that its Kafka handlers use. */
 record NodeBroker(
@@ -45,6 +47,7 @@ record NodeBroker(
         PartitionHost partitions,
         StorageConditions storageConditions,
         BooleanSupplier cutOff,
+        Supplier<NetworkState> networkState,
         EncryptedListeners encrypted,
         StateBudget budget,
         BrokerSettings settings)
@@ -91,6 +94,11 @@ record NodeBroker(
     @Override
     public boolean isCutOff() {
         return cutOff.getAsBoolean();
+    }
+
+    @Override
+    public NetworkState network() {
+        return networkState.get();
     }
 
     @Override

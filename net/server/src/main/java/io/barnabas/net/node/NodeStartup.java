@@ -18,6 +18,7 @@ import io.barnabas.net.http.Router;
 import io.barnabas.net.kafka.KafkaListener;
 import io.barnabas.net.kafka.PeerRequests;
 import io.barnabas.net.link.LinkService;
+import io.barnabas.net.network.RelayedRpc;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.data.FileNeeds;
@@ -119,12 +120,13 @@ final class NodeStartup {
         PartitionHost host = cluster.openPartitions(directories, quorum, links);
 
         // Clients are sent here as soon as the node has registered, so everything that takes time comes before.
+        RelayedRpc nodes = new RelayedRpc(links, quorum::image, cluster::network);
         LedPartitions led = new LedPartitions(quorum, host);
         StateBudget budget = new StateBudget(context.memory().heapForEntries(), quorum::image);
         GroupCoordinator groups =
-                clients.openGroups(quorum, settings, clients.markerWriter(quorum, host, led, links), budget);
+                clients.openGroups(quorum, settings, clients.markerWriter(quorum, host, led, links, nodes), budget);
         CompletableFuture<PeerRequests.Answers> answers = new CompletableFuture<>();
-        NodeBroker broker = clients.broker(quorum, groups, host, links, answers, encrypted, budget);
+        NodeBroker broker = clients.broker(quorum, groups, host, nodes, answers, encrypted, budget);
         AccessControl access = new AccessControl(
                 config.clients().access(),
                 () -> quorum.image().security().rules(),
@@ -163,8 +165,8 @@ final class NodeStartup {
         obstacle = "the node is starting: " + moved.orElse("waiting for a majority of the metadata quorum");
         Membership member = cluster.membership(directories.metadata(), quorum, host, control, recovery);
         await(member.reach());
-        links.answer(
-                new PeerRpcServer(quorum, groups, led, answers, site::show, new JoinRequests(config, quorum)::answer));
+        nodes.answer(new PeerRpcServer(
+                quorum, groups, led, answers, site::show, new JoinRequests(config, quorum)::answer, nodes::relay));
         // The ports are bound only when the quorum answers: clients whose connection is refused go to other nodes,
         // those that are kept waiting do not.
         for (KafkaListener listener : listeners) {

@@ -11,6 +11,7 @@ import io.barnabas.net.proto.JoinAnswer;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import io.barnabas.net.proto.PeerQuery;
+import io.barnabas.net.proto.RelayQuestion;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -25,11 +26,13 @@ public final class PeerRpcServer implements PeerRpc.Answerer {
     private final CompletableFuture<PeerRequests.Answers> clients;
     private final Function<PageQuestion, CompletableFuture<PageAnswer>> pages;
     private final Supplier<CompletableFuture<JoinAnswer>> joins;
+    private final Function<RelayQuestion, CompletableFuture<ByteBuffer>> relays;
 
     /**
      * @param clients answers requests that another node passes on for a client; completes once this node serves clients
      * @param pages renders pages of this node's console
      * @param joins gives a new node its id and its settings
+     * @param relays passes a request on to a node that its sender cannot reach
      */
     public PeerRpcServer(
             MetadataQuorum quorum,
@@ -37,7 +40,9 @@ public final class PeerRpcServer implements PeerRpc.Answerer {
             LedPartitions partitions,
             CompletableFuture<PeerRequests.Answers> clients,
             Function<PageQuestion, CompletableFuture<PageAnswer>> pages,
-            Supplier<CompletableFuture<JoinAnswer>> joins) {
+            Supplier<CompletableFuture<JoinAnswer>> joins,
+            Function<RelayQuestion, CompletableFuture<ByteBuffer>> relays) {
+        this.relays = relays;
         this.joins = joins;
         this.clients = clients;
         this.pages = pages;
@@ -56,6 +61,7 @@ public final class PeerRpcServer implements PeerRpc.Answerer {
                 case CLIENT -> clients.thenCompose(answers -> answers.answer(asked.getClient()));
                 case PAGE -> pages.apply(asked.getPage()).thenApply(PeerRpcServer::bytes);
                 case JOIN -> joins.get().thenApply(PeerRpcServer::bytes);
+                case RELAY -> relays.apply(asked.getRelay());
                 case QUESTION_NOT_SET ->
                     CompletableFuture.failedFuture(
                             new IllegalArgumentException("node " + from + " sent a request of an unknown kind"));

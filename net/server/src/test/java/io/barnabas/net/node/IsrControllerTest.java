@@ -11,6 +11,8 @@ import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.net.kafka.testing.FakeQuorum;
+import io.barnabas.net.network.rules.NetworkState;
+import io.barnabas.net.network.rules.RouteTable;
 import io.barnabas.net.node.settings.NodeConfig.LeaderBalance;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,8 +36,10 @@ class IsrControllerTest {
     private final FakeQuorum quorum = new FakeQuorum();
     private final CountingHost host = new CountingHost(quorum);
     private long nowNs;
-    private final Duty duty =
-            new IsrController(1, quorum, host, new LeaderBalance(true, BALANCE_EVERY), LAG_TIME, () -> nowNs).duty();
+    private NetworkState network = NetworkState.UNKNOWN;
+    private final Duty duty = new IsrController(
+                    1, quorum, host, new LeaderBalance(true, BALANCE_EVERY), LAG_TIME, () -> network, () -> nowNs)
+            .duty();
 
     private void lead(int partitions, Integer... replicas) {
         quorum.apply(new MetadataCommand.CreateTopic(
@@ -192,6 +196,13 @@ class IsrControllerTest {
         host.transfers.remove(PartitionIds.of(TOPIC, 0)).completeExceptionally(new IOException("too slow"));
 
         awaitTransfers(1);
+    }
+
+    @Test
+    void aNodeTransfersItsIdlePartitionsWhenAnotherSaysThatItIsFenced() {
+        lead(3, 1, 2, 3);
+        network = new NetworkState(RouteTable.EMPTY, Map.of(), Set.of(3), true);
+        awaitTransfers(3);
     }
 
     /** The clock stands still, so that no sweep helps. */

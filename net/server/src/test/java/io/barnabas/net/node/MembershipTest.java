@@ -124,4 +124,13 @@ class MembershipTest {
     private static QuorumStatus ledBy(int leader) {
         return new QuorumStatus(leader, 1, 0, List.of(), List.of());
     }
+
+    @Test
+    void aWithdrawnNodeIsFencedAndSendsNoHeartbeatsUntilItReturns() {
+        control.execute(() -> membership.setWithdrawn(true));
+        await().atMost(TIMEOUT).until(() -> !quorum.image().isLive(1) && !membership.isHeard());
+
+        control.execute(() -> membership.setWithdrawn(false));
+        await().atMost(TIMEOUT).until(membership::isHeard);
+    }
 }

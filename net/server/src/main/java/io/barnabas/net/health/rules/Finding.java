@@ -43,6 +43,8 @@ public record Finding(
         DELIVERY_REFUSED,
         NEAR_LIMIT,
         DEAD_LETTERS_UNWRITTEN,
+        NETWORK_FAULT,
+        CLOCK_WRONG,
         /** A problem of the connection from a command to the nodes, or a kind of a later release. */
         @JsonEnumDefaultValue
         OTHER

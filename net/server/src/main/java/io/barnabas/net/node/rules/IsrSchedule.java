@@ -35,7 +35,7 @@ public final class IsrSchedule {
     static final long SWEEP_EVERY_NS = 60_000_000_000L;
 
     /** All that decisions about a partition read of a node. */
-    private record NodeState(boolean isLive, boolean isHeard, boolean isDrained) {}
+    private record NodeState(boolean isLive, boolean isHeard, boolean isDrained, boolean fencesThis) {}
 
     private record Deadline(long atNs, UUID partitionId) {}
 
@@ -63,8 +63,10 @@ public final class IsrSchedule {
      *
      * @param changed the partitions whose replicas here have changed since the last call
      * @param isHeard whether this node's replicas hear a node
+     * @param fencedBy the nodes that say that this one is fenced
      */
-    public Set<UUID> due(MetadataImage image, Collection<UUID> changed, IntPredicate isHeard, long nowNs) {
+    public Set<UUID> due(
+            MetadataImage image, Collection<UUID> changed, IntPredicate isHeard, Set<Integer> fencedBy, long nowNs) {
         Set<UUID> due = new LinkedHashSet<>(changed);
         due.addAll(changedBefore);
         changedBefore = changed;
@@ -73,7 +75,7 @@ public final class IsrSchedule {
         while (!deadlines.isEmpty() && nowNs - deadlines.peek().atNs() > 0) {
             due.add(deadlines.remove().partitionId());
         }
-        Set<Integer> changedNodes = changedNodes(image, isHeard);
+        Set<Integer> changedNodes = changedNodes(image, isHeard, fencedBy);
         if (nowNs - sweptNs >= SWEEP_EVERY_NS) {
             sweptNs = nowNs;
             changedNodes.add(nodeId);
@@ -90,11 +92,12 @@ public final class IsrSchedule {
                 && (partition.leader() == nodeId || IsrChange.mayBeStuck(partition.members()));
     }
 
-    private Set<Integer> changedNodes(MetadataImage image, IntPredicate isHeard) {
+    private Set<Integer> changedNodes(MetadataImage image, IntPredicate isHeard, Set<Integer> fencedBy) {
         Set<Integer> changed = new HashSet<>();
         for (NodeInfo node : image.nodes().values()) {
             int id = node.id();
-            NodeState state = new NodeState(!node.fenced(), isHeard.test(id), NodeOverrides.isDrained(image, id));
+            NodeState state = new NodeState(
+                    !node.fenced(), isHeard.test(id), NodeOverrides.isDrained(image, id), fencedBy.contains(id));
             if (!state.equals(nodes.put(id, state))) {
                 changed.add(id);
             }

@@ -4,8 +4,13 @@ import io.barnabas.log.LedPartition;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.net.network.rules.NetworkState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** Decides whether a partition's leader transfers leadership to another replica that is up to date. */
 public final class PreferredLeaderRule {
@@ -17,19 +22,33 @@ public final class PreferredLeaderRule {
      *
      * @param self the leader's node
      * @param led the state of the partition as the leader knows it
-     * @param balance whether leadership returns to the preferred replica now; a drained node hands over at any time
+     * @param balance whether leadership returns to the preferred replica now; a drained or fenced node hands over at any time
      */
     public static Optional<Integer> handOver(
-            MetadataImage image, PartitionInfo partition, int self, LedPartition led, boolean balance) {
+            MetadataImage image,
+            PartitionInfo partition,
+            int self,
+            LedPartition led,
+            boolean balance,
+            NetworkState network) {
         boolean drained = NodeOverrides.isDrained(image, self);
-        if (!drained && !balance) {
+        boolean fenced = !network.fencedBy().isEmpty();
+        if (!drained && !fenced && !balance) {
             return Optional.empty();
         }
+        Set<Integer> voters = partition.members().voters();
+        IntPredicate isAble = id -> id != self
+                && voters.contains(id)
+                && led.canLead(id)
+                && network.routes().canReplicate(id, voters);
+        if (fenced) {
+            // This node's image may be old. Clients are not sent here, so a drained or departing replica is better too.
+            return Stream.concat(partition.wanted().stream(), voters.stream().sorted())
+                    .filter(id -> isAble.test(id) && network.fencedBy().contains(id))
+                    .min(Comparator.comparing(id -> NodeOverrides.isDrained(image, id)));
+        }
         List<Integer> able = partition.wanted().stream()
-                .filter(id -> id != self
-                        && partition.members().voters().contains(id)
-                        && mayLead(image, id)
-                        && led.canLead(id))
+                .filter(id -> isAble.test(id) && mayLead(image, id))
                 .toList();
         if (drained) {
             return able.stream().findFirst();

@@ -11,9 +11,14 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.net.network.rules.NetworkState;
+import io.barnabas.net.network.rules.Route;
+import io.barnabas.net.network.rules.RouteState;
+import io.barnabas.net.network.rules.RouteTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,7 +54,7 @@ class PreferredLeaderRuleTest {
     }
 
     private Optional<Integer> handOver(LedPartition led, boolean balance) {
-        return PreferredLeaderRule.handOver(image, PARTITION, 2, led, balance);
+        return PreferredLeaderRule.handOver(image, PARTITION, 2, led, balance, NetworkState.UNKNOWN);
     }
 
     @Test
@@ -85,5 +90,25 @@ class PreferredLeaderRuleTest {
     void leadsDoNotGoBackToADrainedNode() {
         drain(1);
         assertThat(handOver(ledBy2(WELL, WELL), true)).isEmpty();
+    }
+
+    /** The image of a node that is cut off may show another fenced node as live, which would hand the partition back. */
+    @Test
+    void aFencedNodeHandsOverOnlyToANodeThatSaysSo() {
+        NetworkState fenced = new NetworkState(RouteTable.EMPTY, Map.of(), Set.of(3), true);
+        drain(3);
+        assertThat(PreferredLeaderRule.handOver(image, PARTITION, 2, ledBy2(WELL, WELL), false, fenced))
+                .contains(3);
+        assertThat(PreferredLeaderRule.handOver(image, PARTITION, 2, ledBy2(WELL, SILENT), true, fenced))
+                .isEmpty();
+    }
+
+    @Test
+    void aReplicaWhoseLargePacketsAreLostIsNotPreferred() {
+        Route small = new Route(RouteState.GOOD, RouteState.GOOD, RouteState.BAD);
+        RouteTable routes = new RouteTable(2, Set.of(1, 2, 3), Map.of(2, Map.of(), 1, Map.of(2, small, 3, small)));
+        NetworkState network = new NetworkState(routes, Map.of(), Set.of(), true);
+        assertThat(PreferredLeaderRule.handOver(image, PARTITION, 2, ledBy2(WELL, WELL), true, network))
+                .isEmpty();
     }
 }
