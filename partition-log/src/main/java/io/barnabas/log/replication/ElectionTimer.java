@@ -1,7 +1,7 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.replication.rules.StallRule;
 import io.barnabas.log.FlushMode;
-import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.metrics.FailoverCause;
 import io.barnabas.log.replication.rules.DiskWatch;
 import io.barnabas.log.replication.rules.ElectionClock;
@@ -11,7 +11,6 @@ import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaState;
 import io.barnabas.log.replication.rules.ReplicaState.Following;
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,10 +22,7 @@ final class ElectionTimer {
 
     private static final Logger LOG = LoggerFactory.getLogger(ElectionTimer.class);
 
-    /** Both times are in election timeouts, which count as at least a second. */
-    private static final int STALL_TIMEOUTS = 5;
-
-    private static final int YIELD_TIMEOUTS = 5;
+    /** A shorter election timeout does not shorten the time that a commit may take. */
     private static final long SECOND_NS = 1_000_000_000L;
 
     private final ReplicaDriver driver;
@@ -112,43 +108,31 @@ final class ElectionTimer {
         }
     }
 
-    /**
-     * Steps down when records wait and none is committed, whatever the cause. A fenced leader gets no records, so it steps down
-     * when it cannot transfer its leadership. If the others could not commit without this replica either, it stays the leader:
-     * consumers can still read, and a follower may only be catching up.
-     */
+    /** Steps down when records wait and none is committed, whatever the cause. */
     private void keepCommitting(long nowNs, long electionTimeoutNs) {
-        if (!(driver.state().role() instanceof Leading leading)) {
-            return;
-        }
         long timeoutNs = Math.max(electionTimeoutNs, SECOND_NS);
-        NetworkCondition network = environment.network().get();
-        boolean isStuck = driver.leader().waitedNs(nowNs) > STALL_TIMEOUTS * timeoutNs
-                || network.isFenced() && !driver.members().isMajority(member -> isReached(member, network));
-        if (isStuck && canCommit(member -> mayWork(member, leading, network))) {
+        boolean isStalled = driver.leader().waitedNs(nowNs) > StallRule.STALL_TIMEOUTS * timeoutNs;
+        if (StallRule.stepsDown(driver.state(), isStalled, environment.network().get().isFenced(), this::peer)) {
             LOG.warn("{}: resigning as leader because its records do not reach enough replicas", replica);
-            yieldsUntilNs = nowNs + YIELD_TIMEOUTS * timeoutNs;
+            yieldsUntilNs = nowNs + StallRule.YIELD_TIMEOUTS * timeoutNs;
             driver.resignAtOnce();
         }
     }
 
-    private boolean isReached(ReplicaId member, NetworkCondition network) {
-        return environment.isAlive().test(member.node()) && !network.severed().contains(member.node());
-    }
-
-    /** Whether another member may be able to store records. Of one behind a failed route, nothing else is known. */
-    private boolean mayWork(ReplicaId member, Leading leading, NetworkCondition network) {
-        return !driver.space().isFull(member.node())
-                && (network.severed().contains(member.node())
-                        || leading.synced().containsKey(member)
-                                && environment.hasResponsiveDisks().test(member.node()));
-    }
-
-    /** Whether some members are a majority, and enough for {@code min.insync.replicas}. */
-    private boolean canCommit(Predicate<ReplicaId> counts) {
-        return driver.members().isMajority(counts)
-                && driver.members().current().stream().filter(counts).count()
-                        >= driver.state().minInsyncReplicas();
+    private StallRule.Peer peer(ReplicaId member) {
+        int node = member.node();
+        if (node == environment.nodeId()) {
+            return StallRule.Peer.WORKS;
+        }
+        if (environment.network().get().severed().contains(node)) {
+            return StallRule.Peer.SEVERED;
+        }
+        if (!environment.isAlive().test(node)) {
+            return StallRule.Peer.DOWN;
+        }
+        return environment.hasResponsiveDisks().test(node) && !driver.space().isFull(node)
+                ? StallRule.Peer.WORKS
+                : StallRule.Peer.CANNOT_STORE;
     }
 
     /**
@@ -160,7 +144,7 @@ final class ElectionTimer {
         if (environment.flushMode() != FlushMode.ASYNC || !driver.log().isDiskHung()) {
             return false;
         }
-        return canCommit(member -> environment.hasResponsiveDisks().test(member.node()));
+        return StallRule.canCommit(driver.state(), member -> environment.hasResponsiveDisks().test(member.node()));
     }
 
     private boolean hearsMajority() {

@@ -1,0 +1,62 @@
+package io.barnabas.log.replication.rules;
+
+import io.barnabas.log.replication.rules.ReplicaState.Leading;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether a leader that makes no progress steps down. It does so only if the other replicas could commit without it.
+ * Otherwise consumers can still read from it, and a follower may only be catching up.
+ */
+public final class StallRule {
+
+    /** The election timeouts for which a leader may commit nothing. */
+    public static final int STALL_TIMEOUTS = 5;
+
+    /** The election timeouts for which it is no candidate afterwards, since its longer log would win. */
+    public static final int YIELD_TIMEOUTS = 5;
+
+    private StallRule() {}
+
+    /** What a leader knows about the node of a member. */
+    public enum Peer {
+        /** The leader's own node, or another that is heard and can store records. */
+        WORKS,
+        /** It is heard, but its disk is full or does not respond. */
+        CANNOT_STORE,
+        /** It is running, but the route to it has failed, so nothing else is known. */
+        SEVERED,
+        DOWN
+    }
+
+    /** Looks up the state of a member's node. */
+    @FunctionalInterface
+    public interface Peers {
+        Peer of(ReplicaId member);
+    }
+
+    /**
+     * Decides for a replica.
+     *
+     * @param isStalled whether records, or the leader's readiness, have waited for {@link #STALL_TIMEOUTS} without any commit
+     * @param isFenced whether no clients are sent to the leader. Then no records may wait, so it steps down as soon as it cannot
+     *     transfer its leadership
+     */
+    public static boolean stepsDown(ReplicaState state, boolean isStalled, boolean isFenced, Peers peers) {
+        if (!(state.role() instanceof Leading leading) || !(isStalled || isFenced)) {
+            return false;
+        }
+        Predicate<ReplicaId> isReached =
+                member -> peers.of(member) == Peer.WORKS || peers.of(member) == Peer.CANNOT_STORE;
+        // A replica that has stopped on a node that works does not follow.
+        Predicate<ReplicaId> maySucceed = member -> peers.of(member) == Peer.SEVERED
+                || (peers.of(member) == Peer.WORKS && leading.synced().containsKey(member));
+        return (isStalled || !state.stored().members().isMajority(isReached)) && canCommit(state, maySucceed);
+    }
+
+    /** Whether some members are a majority, and enough for {@code min.insync.replicas}. */
+    public static boolean canCommit(ReplicaState state, Predicate<ReplicaId> counts) {
+        Members members = state.stored().members();
+        return members.isMajority(counts)
+                && members.current().stream().filter(counts).count() >= state.minInsyncReplicas();
+    }
+}
