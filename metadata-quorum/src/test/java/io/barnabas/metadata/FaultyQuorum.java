@@ -17,6 +17,7 @@ final class FaultyQuorum implements MetadataQuorum {
     private final AtomicInteger proposalsToLose = new AtomicInteger();
     private final List<Consumer<MetadataImage>> subscribers = new CopyOnWriteArrayList<>();
     private volatile MetadataImage frozen;
+    private volatile boolean holdsProposals;
 
     FaultyQuorum(MetadataQuorum real) {
         this.real = real;
@@ -28,6 +29,11 @@ final class FaultyQuorum implements MetadataQuorum {
 
     void loseProposals(int count) {
         proposalsToLose.set(count);
+    }
+
+    /** Proposals of group records get no result from now on, as on a node that receives no entries. */
+    void holdProposals() {
+        holdsProposals = true;
     }
 
     void freeze() {
@@ -58,6 +64,9 @@ final class FaultyQuorum implements MetadataQuorum {
     @Override
     public CompletableFuture<CommandResult> propose(MetadataCommand command) {
         if (command instanceof MetadataCommand.AppendGroupRecords) {
+            if (holdsProposals) {
+                return new CompletableFuture<>();
+            }
             if (proposalsToLose.getAndUpdate(count -> Math.max(0, count - 1)) > 0) {
                 return unavailable();
             }

@@ -60,6 +60,7 @@ class GroupFailoverTest {
     private final Map<Integer, Long> epochs = new ConcurrentHashMap<>();
     private final Map<Integer, FaultyQuorum> faults = new HashMap<>();
     private final Map<Integer, NodeGroupCoordinator> coordinators = new HashMap<>();
+    private volatile boolean isTrusted = true;
     private LocalQuorum quorum;
 
     @BeforeEach
@@ -97,7 +98,7 @@ class GroupFailoverTest {
                                     () -> SETTINGS,
                                     TransactionSettings.DEFAULT,
                                     System::currentTimeMillis,
-                                    () -> true,
+                                    () -> isTrusted,
                                     new StateBudget(Runtime.getRuntime().maxMemory(), faults.get(id)::image)),
                             (shard, epoch, ending) -> CompletableFuture.completedFuture(null)));
         }
@@ -212,6 +213,17 @@ class GroupFailoverTest {
         await().atMost(Duration.ofMinutes(3))
                 .until(() -> answer(heartbeat(group, member)) instanceof GroupResponse.Done);
         assertThat(offset(group)).isEqualTo(9);
+    }
+
+    @Test
+    void aCoordinatorThatLosesTheQuorumRefusesTheRequestsThatWait() throws Exception {
+        faults.get(3).holdProposals();
+        CompletableFuture<GroupResponse> waiting = coordinators.get(3).submit(commit(groupOf(3, "any"), "", -1, 9));
+        coordinators.get(3).list().get(60, TimeUnit.SECONDS);
+        assertThat(waiting).isNotDone();
+
+        isTrusted = false;
+        assertThat(waiting).succeedsWithin(Duration.ofMinutes(1)).isInstanceOf(GroupResponse.Failed.class);
     }
 
     private GroupResponse.Joined join(String group) throws Exception {

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.group;
 
+import java.util.stream.Collectors;
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.ProducerIds;
@@ -243,6 +244,10 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     }
 
     private void tick() {
+        if (!config.trusted().getAsBoolean()) {
+            // This node may not learn that it has lost its shards, and their clients would wait for as long.
+            renew(shards.values().stream().filter(Shard::hasRequests).collect(Collectors.toSet()));
+        }
         List.copyOf(shards.values()).forEach(shard -> inShard(shard, () -> shard.tick(this)));
         propose();
     }

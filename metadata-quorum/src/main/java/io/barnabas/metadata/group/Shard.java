@@ -309,6 +309,11 @@ final class Shard {
         return !waiting.isEmpty();
     }
 
+    /** Whether any request is not answered yet. */
+    boolean hasRequests() {
+        return !askedOfGroups.isEmpty() || !askedOfTransactions.isEmpty();
+    }
+
     boolean hasUnsent() {
         return !unsent.isEmpty();
     }

@@ -272,7 +272,7 @@ final class Membership {
      * while none had; from any thread.
      */
     boolean isHeard() {
-        return System.nanoTime() - heardNs < sessionTimeout.toNanos();
+        return !isWithdrawn && System.nanoTime() - heardNs < sessionTimeout.toNanos();
     }
 
     /** Has this node fenced although its heartbeats may still pass, or lets it return. */
@@ -283,6 +283,8 @@ final class Membership {
         isWithdrawn = withdrawn;
         if (withdrawn) {
             LOG.warn("this node fences itself: its connections with a majority of the voters do not work");
+            // Afterwards the node has to learn what has changed, however short the time was.
+            heardNs = System.nanoTime() - sessionTimeout.toNanos();
             // If this fails, the missing heartbeats have the same effect a little later.
             quorum.propose(new MetadataCommand.FenceNode(registration.nodeId(), epoch));
         } else {

@@ -1,5 +1,6 @@
 package io.barnabas.net.transaction;
 
+import java.util.concurrent.TimeUnit;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.group.GroupCoordinator;
@@ -31,6 +32,9 @@ public final class CoordinatorClient {
 
     /** Longer than the coordinator keeps a request waiting for the end of the producer's previous transaction. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    /** A node that is cut off from the metadata leader applies nothing, and its client must be able to try another. */
+    private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(3);
 
     private final int nodeId;
     private final MetadataQuorum quorum;
@@ -82,7 +86,9 @@ public final class CoordinatorClient {
     private CompletableFuture<TransactionResponse> settled(TransactionRequest request, ByteBuffer bytes) {
         try {
             TransactionAnswer answer = TransactionAnswer.parseFrom(bytes);
-            return quorum.reached(answer.getIndex()).thenApply(applied -> PeerRpcCodec.decode(request, answer));
+            return quorum.reached(answer.getIndex())
+                    .thenApply(applied -> PeerRpcCodec.decode(request, answer))
+                    .orTimeout(APPLY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InvalidProtocolBufferException e) {
             throw new CompletionException(e);
         }
