@@ -97,9 +97,12 @@ final class LeaderDuties implements AutoCloseable {
     }
 
     /** See {@link MetadataQuorum#setNetwork}. */
-    void setNetwork(long longestRoundTripMs, boolean isFitToLead) {
+    void setNetwork(long longestRoundTripMs, boolean isFitToLead, Set<Integer> reachedByOthers) {
         roundTripMs = longestRoundTripMs;
         mayLead = isFitToLead;
+        synchronized (liveness) {
+            liveness.setReachedByOthers(reachedByOthers);
+        }
     }
 
     boolean heartbeat(MetadataImage image, int nodeId, long epoch) {

@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import java.util.Set;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -73,8 +74,9 @@ public interface MetadataQuorum extends AutoCloseable {
      *
      * @param roundTripMs the longest round-trip time to a voter, for which the election timeouts are lengthened
      * @param mayLead false makes this node step down and stay out of elections, which it still votes in
+     * @param reachedByOthers the nodes that only other voters reach, which this node fences later
      */
-    default void setNetwork(long roundTripMs, boolean mayLead) {}
+    default void setNetwork(long roundTripMs, boolean mayLead, Set<Integer> reachedByOthers) {}
 
     @Override
     void close();

@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import java.util.Set;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -407,8 +408,8 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     }
 
     @Override
-    public void setNetwork(long roundTripMs, boolean mayLead) {
-        duties.setNetwork(roundTripMs, mayLead);
+    public void setNetwork(long roundTripMs, boolean mayLead, Set<Integer> reachedByOthers) {
+        duties.setNetwork(roundTripMs, mayLead, reachedByOthers);
     }
 
     /** Gives up the leadership without a successor, which would have to receive the whole log first. */

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules;
 
+import java.util.Set;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ public final class NodeLiveness {
 
     private final long timeoutMs;
     private final Map<Integer, Heard> heard = new HashMap<>();
+    private Set<Integer> reachedByOthers = Set.of();
     private long term = -1;
     private long judgedAtMs;
 
@@ -35,6 +37,14 @@ public final class NodeLiveness {
      */
     public NodeLiveness(long timeoutMs) {
         this.timeoutMs = timeoutMs;
+    }
+
+    /**
+     * Sets the nodes that another voter reaches, and the leader does not. They get a second timeout, in which the leadership can
+     * move to that voter. Fencing them just before would move their partitions away and back.
+     */
+    public void setReachedByOthers(Set<Integer> nodes) {
+        reachedByOthers = nodes;
     }
 
     /** Records a heartbeat; returns false when the epoch is not the registered one, so that the node registers again. */
@@ -100,7 +110,8 @@ public final class NodeLiveness {
             return;
         }
         boolean silent = nowMs - last.atMs() > timeoutMs;
-        if (silent && !node.fenced()) {
+        boolean isSpared = reachedByOthers.contains(node.id()) && nowMs - last.atMs() <= 2 * timeoutMs;
+        if (silent && !isSpared && !node.fenced()) {
             commands.add(new MetadataCommand.FenceNode(node.id(), node.epoch()));
         } else if (!silent && node.fenced() && last.whileFenced()) {
             commands.add(new MetadataCommand.UnfenceNode(node.id(), node.epoch()));

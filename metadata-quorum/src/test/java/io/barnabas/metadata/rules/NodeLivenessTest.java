@@ -1,5 +1,6 @@
 package io.barnabas.metadata.rules;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -37,6 +38,14 @@ class NodeLivenessTest {
                 .isFalse();
         image = MetadataImage.EMPTY.withNode(node(1, EPOCH, true));
         assertThat(liveness.suspects(image, now + TIMEOUT)).isEmpty();
+    }
+
+    @Test
+    void aNodeThatAnotherVoterReachesGetsOneMoreTimeout() {
+        liveness.setReachedByOthers(Set.of(1));
+        judge();
+        assertThat(pass(2 * TIMEOUT)).isEmpty();
+        assertThat(pass(1)).containsExactly(new MetadataCommand.FenceNode(1, EPOCH));
     }
 
     @Test

@@ -72,7 +72,7 @@ final class NetworkDuty {
                 .mapToLong(voter -> roundTripsMs.getOrDefault(voter, 0L))
                 .max()
                 .orElse(0);
-        quorum.setNetwork(toVoters, !membership.isWithdrawn());
+        quorum.setNetwork(toVoters, !membership.isWithdrawn(), network.routes().reachedOnlyByOthers(voters));
     }
 
     private void logFaults(RouteTable routes) {

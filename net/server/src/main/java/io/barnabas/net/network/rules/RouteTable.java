@@ -99,6 +99,17 @@ public record RouteTable(int self, Set<Integer> nodes, Map<Integer, Map<Integer,
                 .findFirst();
     }
 
+    /** Returns the nodes with which another voter can exchange metadata, while this node may be unable to. */
+    public Set<Integer> reachedOnlyByOthers(Collection<Integer> voters) {
+        return nodes.stream()
+                .filter(node -> between(self, node, Route::forMetadata) != GOOD)
+                .filter(node -> voters.stream()
+                        .anyMatch(voter -> voter != node
+                                && reports.containsKey(voter)
+                                && between(voter, node, Route::forMetadata) == GOOD))
+                .collect(Collectors.toSet());
+    }
+
     /** Whether nothing speaks against a node's ability to replicate to a majority of a partition's voters. */
     public boolean canReplicate(int leader, Collection<Integer> voters) {
         return isMajority(voters, voter -> between(leader, voter, Route::forReplication) != BAD);

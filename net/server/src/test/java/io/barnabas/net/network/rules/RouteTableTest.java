@@ -60,6 +60,7 @@ class RouteTableTest {
         RouteTable table = on(1);
         assertThat(table.faults()).isEmpty();
         assertThat(table.severed()).isEmpty();
+        assertThat(table.reachedOnlyByOthers(VOTERS)).isEmpty();
         assertThat(table.betterQuorumLeader(VOTERS)).isEmpty();
         assertThat(table.relayTo(3)).isEmpty();
         assertThat(isolated()).isEmpty();
@@ -95,6 +96,7 @@ class RouteTableTest {
             Optional<Integer> better = on(leader).betterQuorumLeader(VOTERS);
             assertThat(better.isPresent()).isEqualTo(!fault.equals(NO_REPLICATION) && (leader == from || leader == to));
             assertThat(better.stream()).doesNotContain(from, to);
+            assertThat(on(leader).reachedOnlyByOthers(VOTERS)).hasSize(better.isPresent() ? 1 : 0);
         }
         Optional<Integer> relay = on(from).relayTo(to);
         assertThat(relay.isPresent()).isEqualTo(!fault.equals(NO_METADATA));
