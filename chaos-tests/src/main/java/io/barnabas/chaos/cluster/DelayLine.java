@@ -1,17 +1,20 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.chaos.rules.plan.Fault;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A long-distance line between the bridges of two networks. Each bridge has a TAP device, and this process carries the
- * frames from one to the other after a delay, so the kernel needs no netem. While the line is cut, frames are dropped
+ * A long-distance line between the bridges of two networks, or within one. It has two TAP devices, and this process
+ * carries the frames from one to the other after a delay, so the kernel needs no netem. While the line is cut, frames are dropped
  * and the sender's kernel is not notified.
  */
 final class DelayLine implements AutoCloseable {
@@ -25,12 +28,27 @@ final class DelayLine implements AutoCloseable {
     private static final int SUBNET_MASK = 0xFFFF_FF00;
     private static final Duration END_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Duration delay;
+    /** The time for which the jitter stays the same. Frames keep their order, which would level out faster changes. */
+    private static final long JITTER_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final TapDevice near;
     private final TapDevice far;
     private final List<Thread> threads = new ArrayList<>();
+    private volatile Quality quality;
     private volatile boolean cut;
     private volatile boolean closed;
+
+    /** The delay in one direction, the most by which it varies up and down, and the share of lost frames. */
+    private record Quality(long delayNs, long jitterNs, int lossPercent) {
+
+        long dueNs(long nowNs) {
+            return nowNs + delayNs + new SplittableRandom(nowNs / JITTER_PERIOD_NS).nextLong(-jitterNs, jitterNs + 1);
+        }
+
+        boolean loses() {
+            return ThreadLocalRandom.current().nextInt(100) < lossPercent;
+        }
+    }
 
     private record Frame(byte[] bytes, long dueNs) {}
 
@@ -41,7 +59,7 @@ final class DelayLine implements AutoCloseable {
      * @throws HostCommandException when the host has no TAP devices
      */
     DelayLine(Duration delay) {
-        this.delay = delay;
+        this.quality = new Quality(delay.toNanos(), 0, 0);
         this.near = TapDevice.create();
         try {
             this.far = TapDevice.create();
@@ -59,6 +77,25 @@ final class DelayLine implements AutoCloseable {
         carry(far, near, subnet(first));
     }
 
+    /** Carries the frames of one network from {@link #entrance} to {@link #exit}. */
+    void carryWithin(Network network) {
+        carry(near, far, subnet(network));
+    }
+
+    String entrance() {
+        return near.name();
+    }
+
+    String exit() {
+        return far.name();
+    }
+
+    /** Sets the delay, with a jitter of a quarter, and the loss. */
+    void set(Fault.Delay delay) {
+        long oneWayNs = delay.roundTrip().toNanos() / 2;
+        quality = new Quality(oneWayNs, oneWayNs / 4, delay.lossPercent());
+    }
+
     void setCut(boolean cut) {
         this.cut = cut;
     }
@@ -74,8 +111,8 @@ final class DelayLine implements AutoCloseable {
         start(() -> {
             while (!closed) {
                 from.read()
-                        .filter(frame -> !cut && isFor(subnet, frame))
-                        .ifPresent(frame -> underWay.add(new Frame(frame, System.nanoTime() + delay.toNanos())));
+                        .filter(frame -> !cut && !quality.loses() && isFor(subnet, frame))
+                        .ifPresent(frame -> underWay.add(new Frame(frame, quality.dueNs(System.nanoTime()))));
             }
         });
         start(() -> deliver(underWay, to));

@@ -1,5 +1,6 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
 import java.util.HashMap;
@@ -38,6 +39,11 @@ public final class Links {
     public synchronized void lift(long fault) {
         faults.remove(fault);
         settle();
+    }
+
+    /** Delays and drops the packets of all nodes and clients; empty ends that. */
+    public synchronized void setDelay(Optional<Fault.Delay> delay) {
+        network.setDelay(delay);
     }
 
     private void settle() {

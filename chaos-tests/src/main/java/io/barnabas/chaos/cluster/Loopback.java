@@ -1,5 +1,6 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
 import io.barnabas.cli.local.ReservedPorts;
@@ -48,6 +49,11 @@ final class Loopback implements Network {
     @Override
     public void set(Link link, Optional<LinkCondition> condition) {
         throw new UnsupportedOperationException("there is no " + link + " on the loopback");
+    }
+
+    @Override
+    public void setDelay(Optional<Fault.Delay> delay) {
+        throw new UnsupportedOperationException("there is no delay on the loopback");
     }
 
     @Override

@@ -1,12 +1,16 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +24,8 @@ import java.util.TreeSet;
  * queue there has a class that drops everything, a rate-limited class for each sender, and filters that select them. So
  * the sender's kernel is not notified of a loss, as on a real network. Only IP packets are affected, and clients can
  * always reach all nodes.
+ *
+ * <p>For a delay, all IP packets are redirected to a {@link DelayLine} before they enter the bridge.
  */
 final class Namespaces implements Network {
 
@@ -34,13 +40,16 @@ final class Namespaces implements Network {
     private static final String DROPPED = "1:2";
     /** A filter is identified by its priority, which is this number plus the sender's id. */
     private static final int FIRST_PRIORITY = 100;
+    /** As {@link #FIRST_PRIORITY}, for the filters that drop the responses on a blocked connection. */
+    private static final int FIRST_RESPONSE_PRIORITY = 50;
     /** The id of a rate-limited class is this number plus the sender's id, written in hexadecimal. */
     private static final int FIRST_NARROW_CLASS = 0x10;
 
     private final RunTag tag;
     private final int nodes;
     private final String subnet;
-    private final Set<Link> filtered = new HashSet<>();
+    private final Map<Link, LinkCondition> filtered = new HashMap<>();
+    private Optional<DelayLine> line = Optional.empty();
 
     private Namespaces(RunTag tag, int nodes, String subnet) {
         this.tag = tag;
@@ -75,7 +84,8 @@ final class Namespaces implements Network {
             ip("link set " + veth(node) + " master " + bridge() + " up");
             ip("-n " + space(node) + " addr add " + host(node) + "/24 dev eth0");
             ip("-n " + space(node) + " link set lo up");
-            ip("-n " + space(node) + " link set eth0 up");
+            // Without segmentation offload, filters see the packets that a wire would carry.
+            ip("-n " + space(node) + " link set eth0 gso_max_segs 1 up");
             tc("qdisc add dev " + veth(node) + " root handle 1: htb default 1");
             tc("class add dev " + veth(node) + " parent 1: classid " + WHOLE + " htb rate 10gbit quantum 60000");
             tc("class add dev " + veth(node) + " parent 1: classid " + DROPPED + " htb rate 10gbit quantum 60000");
@@ -104,11 +114,15 @@ final class Namespaces implements Network {
 
     /** Attaches a device to the bridge, through which the nodes then reach the nodes of another network. */
     void attach(String device, Namespaces other) {
-        // A bridge takes the lowest address of its ports, and the nodes have already cached the present one.
-        ip("link set " + device + " address fe:ff:ff:ff:ff:ff master " + bridge() + " up");
+        attach(device);
         for (int node = 1; node <= nodes; node++) {
             ip("-n " + space(node) + " route add " + other.subnet + ".0/24 dev eth0");
         }
+    }
+
+    private void attach(String device) {
+        // A bridge takes the lowest address of its ports, and the nodes have already cached the present one.
+        ip("link set " + device + " address fe:ff:ff:ff:ff:ff master " + bridge() + " up");
     }
 
     @Override
@@ -144,14 +158,36 @@ final class Namespaces implements Network {
     public void set(Link link, Optional<LinkCondition> condition) {
         String device = veth(link.to());
         String priority = " prio " + (FIRST_PRIORITY + link.from());
-        if (filtered.remove(link)) {
+        String responses =
+                "dev " + veth(link.from()) + " parent 1: protocol ip prio " + (FIRST_RESPONSE_PRIORITY + link.to());
+        LinkCondition before = filtered.remove(link);
+        if (before != null) {
             tc("filter del dev " + device + " parent 1: protocol ip" + priority);
+        }
+        if (before instanceof LinkCondition.Blocked) {
+            tc("filter del " + responses);
         }
         condition.ifPresent(present -> {
             String filter = "filter add dev " + device + " parent 1: protocol ip" + priority + " u32 match ip src "
                     + host(link.from()) + "/32 ";
             switch (present) {
                 case LinkCondition.Cut cut -> tc(filter + "flowid " + DROPPED);
+                case LinkCondition.Blocked blocked -> {
+                    for (LinkCondition.Port which : blocked.ports()) {
+                        String port = port(link.to(), which == LinkCondition.Port.METADATA ? 1 : 2) + " 0xffff flowid "
+                                + DROPPED;
+                        tc(filter + "match ip dport " + port);
+                        tc("filter add " + responses + " u32 match ip src " + host(link.to()) + "/32 match ip sport "
+                                + port);
+                    }
+                }
+                // A filter can only mask the length in the IP header: below 0x400 and below 0x500 pass, the rest does
+                // not.
+                case LinkCondition.WrongMtu mtu -> {
+                    tc(filter + "match u16 0x0000 0xfc00 at 2 flowid " + WHOLE);
+                    tc(filter + "match u16 0x0400 0xff00 at 2 flowid " + WHOLE);
+                    tc(filter + "flowid " + DROPPED);
+                }
                 // The id in the IP header grows by one with each packet of a connection, also with a retransmission.
                 case LinkCondition.Lossy lossy ->
                     tc(filter + "match u16 0x0001 0x" + Integer.toHexString(lossy.oneIn() - 1) + " at 4 flowid "
@@ -164,12 +200,42 @@ final class Namespaces implements Network {
                     tc(filter + "flowid " + narrow);
                 }
             }
-            filtered.add(link);
+            filtered.put(link, present);
         });
     }
 
     @Override
+    public void setDelay(Optional<Fault.Delay> delay) {
+        Map<String, String> entrances = new HashMap<>(Map.of(bridge(), "egress"));
+        for (int node = 1; node <= nodes; node++) {
+            entrances.put(veth(node), "ingress");
+        }
+        entrances.keySet().forEach(device -> HostCommand.attempt("tc", "qdisc", "del", "dev", device, "clsact"));
+        delay.ifPresent(present -> {
+            DelayLine loop = line.orElseGet(this::openLine);
+            loop.set(present);
+            entrances.forEach((device, side) -> {
+                tc("qdisc add dev " + device + " clsact");
+                tc("filter add dev " + device + " " + side
+                        + " protocol ip u32 match u32 0 0 action mirred egress redirect dev " + loop.entrance());
+            });
+        });
+    }
+
+    private DelayLine openLine() {
+        DelayLine loop = new DelayLine(Duration.ZERO);
+        line = Optional.of(loop);
+        ip("link set " + loop.entrance() + " up");
+        attach(loop.exit());
+        // The frames from the line have the addresses of the other ports.
+        ip("link set " + loop.exit() + " type bridge_slave learning off");
+        loop.carryWithin(this);
+        return loop;
+    }
+
+    @Override
     public void close() {
+        line.ifPresent(DelayLine::close);
         for (int node = 1; node <= nodes; node++) {
             remove(space(node));
             HostCommand.attempt("ip", "link", "del", veth(node));

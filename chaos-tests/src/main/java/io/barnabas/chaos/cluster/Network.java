@@ -1,5 +1,6 @@
 package io.barnabas.chaos.cluster;
 
+import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
 import java.util.List;
@@ -25,6 +26,9 @@ public interface Network extends AutoCloseable {
 
     /** Sets the condition of a link; empty means healthy. */
     void set(Link link, Optional<LinkCondition> condition);
+
+    /** Delays and drops the packets of all nodes and clients; empty ends that. */
+    void setDelay(Optional<Fault.Delay> delay);
 
     /** Removes the network. The processes in it must have ended. */
     @Override

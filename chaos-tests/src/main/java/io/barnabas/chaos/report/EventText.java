@@ -79,6 +79,9 @@ final class EventText {
             case Call.DeleteTopic delete -> "deletes topic " + delete.topic();
             case Call.SetConfig set -> "sets " + set.name() + "=" + set.value() + " of topic " + set.topic();
             case Call.Describe describe -> "describes topic " + describe.topic();
+            case Call.Probe probe ->
+                (probe.isNew() ? "starts, to " : "continues to ") + probe.task().words() + " (" + probe.id() + ")";
+            case Call.Leaders leaders -> "asks for the leaders of " + leaders.topic();
             case Call.Health health -> "asks the node at " + health.node() + " for the health verdict";
         };
     }
@@ -111,6 +114,7 @@ final class EventText {
                 "got " + taken.records() + ", delivery count " + taken.deliveries() + ", from node " + taken.node();
             case Answer.Health health ->
                 "reports as unavailable: " + health.unavailable() + (health.hasQuorum() ? "" : ", without a quorum");
+            case Answer.Leaders leaders -> "shows " + leaders.leaders();
             case Answer.Scheduled scheduled -> "is acknowledged at " + Instant.ofEpochMilli(scheduled.wallClockMs());
             case Answer.Received received ->
                 "got " + received.records() + " at " + Instant.ofEpochMilli(received.wallClockMs());

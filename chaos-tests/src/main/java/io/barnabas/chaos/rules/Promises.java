@@ -8,8 +8,10 @@ import io.barnabas.chaos.rules.check.DeliveredPromptly;
 import io.barnabas.chaos.rules.check.DeliveriesCounted;
 import io.barnabas.chaos.rules.check.HighWatermarkForward;
 import io.barnabas.chaos.rules.check.LeaderAcksKept;
+import io.barnabas.chaos.rules.check.LeadersStay;
 import io.barnabas.chaos.rules.check.ListedOffsets;
 import io.barnabas.chaos.rules.check.NeverEarly;
+import io.barnabas.chaos.rules.check.NewClientsServed;
 import io.barnabas.chaos.rules.check.NoDuplicates;
 import io.barnabas.chaos.rules.check.NoPhantoms;
 import io.barnabas.chaos.rules.check.NothingLost;
@@ -19,6 +21,7 @@ import io.barnabas.chaos.rules.check.OutagesReported;
 import io.barnabas.chaos.rules.check.ProducerOrder;
 import io.barnabas.chaos.rules.check.ReadersHeldBack;
 import io.barnabas.chaos.rules.check.SameEverywhere;
+import io.barnabas.chaos.rules.check.ServiceResumes;
 import io.barnabas.chaos.rules.check.TakenByOne;
 import io.barnabas.chaos.rules.check.TakenUntilDone;
 import io.barnabas.chaos.rules.check.TransactionsWhole;
@@ -61,6 +64,9 @@ public final class Promises {
                 new NeverEarly(),
                 new DeliveredPromptly(Scenarios.DELAYED),
                 new OutagesReported(),
+                new NewClientsServed(),
+                new ServiceResumes(),
+                new LeadersStay(),
                 new LinearRegisters(maxSteps),
                 new LinearTopics(maxSteps));
     }

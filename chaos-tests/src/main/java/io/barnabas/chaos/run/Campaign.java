@@ -2,9 +2,12 @@ package io.barnabas.chaos.run;
 
 import io.barnabas.chaos.rules.check.InjectedFaults;
 import io.barnabas.chaos.rules.check.Judgement;
+import io.barnabas.chaos.rules.check.NewClientsServed;
+import io.barnabas.chaos.rules.check.ProbedFaults;
 import io.barnabas.chaos.rules.check.Unavailability;
 import io.barnabas.chaos.rules.plan.Plan;
 import io.barnabas.chaos.rules.plan.Step;
+import io.barnabas.chaos.run.load.ProbeLoad;
 import io.barnabas.chaos.run.load.Recorder;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * The execution of a plan: it injects and heals the faults, and waits for the cluster to recover. For one thread and
@@ -22,6 +26,8 @@ final class Campaign {
     /** On two cores that the workloads and a bucket keep busy, a restarted node has needed 40 s to rejoin the ISR. */
     private static final Duration RECOVERY = Duration.ofMinutes(3);
 
+    private static final Duration CALMING = Duration.ofSeconds(30);
+    private static final long PROMPT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -32,6 +38,7 @@ final class Campaign {
     private final Recorder recorder;
     private final LiveFigures figures;
     private final Commentary commentary;
+    private final Optional<ProbeLoad> probes;
     private final InjectedFaults faults;
     private final long beginNs = System.nanoTime();
     private long nextProgressNs = beginNs + PROGRESS_NS;
@@ -43,7 +50,9 @@ final class Campaign {
             Victims victims,
             Recorder recorder,
             LiveFigures figures,
-            Commentary commentary) {
+            Commentary commentary,
+            Optional<ProbeLoad> probes) {
+        this.probes = probes;
         this.plan = plan;
         this.nemesis = nemesis;
         this.victims = victims;
@@ -82,6 +91,7 @@ final class Campaign {
         long shiftedNs = beginNs;
         String scenario = "";
         String turn = "";
+        String kind = "";
         for (Step step : plan.steps()) {
             if (step instanceof Step.Begin begin && !begin.scenario().equals(scenario)) {
                 scenario = begin.scenario();
@@ -98,6 +108,10 @@ final class Campaign {
                         faults.missed(begin, "the cluster did not serve");
                         return;
                     }
+                    kind = begin.what().kind();
+                    if (ProbedFaults.isProbed(kind)) {
+                        awaitCalm();
+                    }
                     shiftedNs = System.nanoTime() - step.at().toNanos();
                     if (!skips(begin)) {
                         if (!begin.scenario().equals(turn)) {
@@ -111,9 +125,34 @@ final class Campaign {
                     if (heal.expectsService() && !serves()) {
                         return;
                     }
+                    if (ProbedFaults.isProbed(kind)) {
+                        awaitProgress(kind);
+                        shiftedNs = System.nanoTime() - step.at().toNanos();
+                    }
                     nemesis.heal(heal.fault()).ifPresent(trouble -> commentary.say("healing is postponed: " + trouble));
                 }
             }
+        }
+    }
+
+    /** Waits until every node leads its partitions again, and no client is delayed by the last fault or a cold start. */
+    private void awaitCalm() {
+        await(victims::electPreferredLeaders, CALMING);
+        await(() -> probes.orElseThrow().hasEnded(_ -> true, System.nanoTime() - PROMPT_NS), CALMING);
+    }
+
+    /** Waits until the clients that are at work now have been served, or have passed the limit. */
+    private void awaitProgress(String kind) {
+        long nowNs = System.nanoTime();
+        await(
+                () -> probes.orElseThrow().hasEnded(task -> ProbedFaults.covers(kind, task), nowNs),
+                NewClientsServed.LIMIT);
+    }
+
+    private void await(BooleanSupplier condition, Duration limit) {
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (!condition.getAsBoolean() && System.nanoTime() - deadline < 0) {
+            waitUntil(System.nanoTime() + POLL_NS);
         }
     }
 

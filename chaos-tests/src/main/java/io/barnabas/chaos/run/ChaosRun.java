@@ -20,6 +20,7 @@ import io.barnabas.chaos.run.load.DelayedLoad;
 import io.barnabas.chaos.run.load.HealthPoller;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.chaos.run.load.LoadContext;
+import io.barnabas.chaos.run.load.ProbeLoad;
 import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.chaos.run.load.Workload;
 import io.barnabas.chaos.run.load.Workloads;
@@ -44,6 +45,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
@@ -57,6 +59,9 @@ public final class ChaosRun {
 
     /** A partition that accepts no records for longer counts as unavailable. */
     private static final long UNAVAILABLE_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** On a small machine, the optimizing compilers of the nodes would delay the clients in the first minutes. */
+    private static final Map<String, String> QUICK_COMPILER = Map.of("BARNABAS_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_STEPS = 2_000_000;
@@ -189,7 +194,7 @@ public final class ChaosRun {
                 hasDisks ? diskMb() : 0,
                 nodeSettings(),
                 options.earlier(),
-                node -> hasBucket ? S3Server.environment(node) : Map.of());
+                node -> hasBucket ? S3Server.environment(node) : checksAvailability() ? QUICK_COMPILER : Map.of());
     }
 
     private static Journal open(Path file) throws IOException {
@@ -201,6 +206,9 @@ public final class ChaosRun {
         Map<String, String> settings = new TreeMap<>(Workloads.NODE_SETTINGS);
         if (testsBalancer()) {
             settings.putAll(BalanceTrial.settings(options.nodes()));
+        }
+        if (checksAvailability()) {
+            settings.putAll(ProbeLoad.NODE_SETTINGS);
         }
         settings.putAll(options.settings());
         return settings;
@@ -218,6 +226,10 @@ public final class ChaosRun {
         return options.scenarios().stream().anyMatch(scenario -> scenario.needs() == needs);
     }
 
+    private boolean checksAvailability() {
+        return options.scenarios().stream().anyMatch(Scenario::checksAvailability);
+    }
+
     /** An earlier release refuses the balancer's settings, and founds a cluster in which it is off. */
     private boolean testsBalancer() {
         return needs(Fault.Needs.BALANCER) && options.earlier().isEmpty();
@@ -228,8 +240,9 @@ public final class ChaosRun {
      * starting node, and the run would measure the machine instead of the cluster's recovery.
      */
     private int ease() {
-        boolean crowded = (options.nodes() > FEW_NODES || needs(Fault.Needs.BUCKET) || testsBalancer())
-                && options.nodes() > Runtime.getRuntime().availableProcessors();
+        boolean crowded =
+                (options.nodes() > FEW_NODES || needs(Fault.Needs.BUCKET) || testsBalancer() || checksAvailability())
+                        && options.nodes() > Runtime.getRuntime().availableProcessors();
         return crowded ? CROWDED_EASE : 1;
     }
 
@@ -274,7 +287,9 @@ public final class ChaosRun {
         bucket.ifPresent(_ -> workloads.add(backlog));
         try (Admin admin = cluster.admin()) {
             Victims victims = new Victims(admin, cluster::members);
-
+            Optional<ProbeLoad> probes =
+                    checksAvailability() ? Optional.of(new ProbeLoad(context, admin)) : Optional.empty();
+            probes.ifPresent(workloads::add);
             for (Workload workload : workloads) {
                 workload.prepare(admin);
             }
@@ -288,7 +303,7 @@ public final class ChaosRun {
             Moves moves = new Moves(cluster, victims);
             Nemesis nemesis = new Nemesis(cluster, recorder, victims, moves, trial, balance);
             workloads.forEach(Workload::start);
-            Campaign campaign = new Campaign(plan, nemesis, victims, recorder, figures, commentary);
+            Campaign campaign = new Campaign(plan, nemesis, victims, recorder, figures, commentary, probes);
             recovered = campaign.run();
             judgements.add(campaign.judgement());
             moves.lostJournals().ifPresent(judgements::add);
@@ -330,6 +345,12 @@ public final class ChaosRun {
         boolean canDelay = options.earlier().isEmpty() && !needs(Fault.Needs.BUCKET) && !testsBalancer();
         if (canDelay && plan.scenarios().equals(List.of(Scenarios.DELAYED))) {
             return new ArrayList<>(List.of(DelayedLoad.heavy(context)));
+        }
+        if (options.scenarios().stream().allMatch(Scenario::checksAvailability)) {
+            // With more clients on a small machine, their waits would measure the machine.
+            return new ArrayList<>(Stream.of("produce", "transfers")
+                    .map(name -> Workloads.named(name, context))
+                    .toList());
         }
         // The disks of a run with a bucket are too small for many partitions.
         boolean manyPartitions =

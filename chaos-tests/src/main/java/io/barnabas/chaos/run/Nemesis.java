@@ -6,6 +6,7 @@ import io.barnabas.chaos.cluster.HostCommandException;
 import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
+import io.barnabas.chaos.rules.plan.Victim;
 import io.barnabas.chaos.run.load.Recorder;
 import io.barnabas.net.Causes;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -84,12 +86,24 @@ final class Nemesis {
             targets.add(found.why());
         }
         List<String> details = details(fault, found.nodes().getFirst());
+        Set<Integer> peers = others(nodes);
+        if (fault instanceof Fault.Partial partial) {
+            Victims.Found peer = victims.find(partial.peers(), nodes);
+            peers.retainAll(peer.nodes());
+            targets.add(partial.direction().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                    + (peers.size() > 1
+                            ? " all others"
+                            : " node " + peer.nodes().getFirst()));
+            if (partial.peers() instanceof Victim.MetadataLeader) {
+                targets.add(peer.why());
+            }
+        }
         targets.addAll(details);
         String description = fault.kind() + " of " + String.join(", ", targets);
         // The fault is recorded before it is injected, so that none of its effects precedes it in the journal.
         long recorded = recorder.faultBegins(fault.kind(), targets);
         try {
-            active.put(number, new Active(recorded, nodes, process, cause(recorded, fault, nodes)));
+            active.put(number, new Active(recorded, nodes, process, cause(recorded, fault, nodes, peers)));
         } catch (HostCommandException e) {
             // An admin command may fail while the cluster is degraded. The fault then counts as not injected.
             recorder.faultEnds(recorded);
@@ -124,6 +138,9 @@ final class Nemesis {
         return switch (fault) {
             case Fault.Lossy lossy -> List.of("one packet in " + lossy.oneIn());
             case Fault.Slow slow -> List.of(slow.kilobitsPerSecond() + " kbit/s");
+            case Fault.Partial partial -> List.of(partial.condition().words());
+            case Fault.Delay delay ->
+                List.of("round trip " + delay.roundTrip().toMillis() + " ms", delay.lossPercent() + " % loss");
             case Fault.Flap flap -> List.of("every " + flap.period().toMillis() + " ms");
             case Fault.DiskStalls stalls -> List.of("every " + stalls.period().toMillis() + " ms");
             case Fault.ChangeRelease change -> List.of(change.back() ? "to the earlier release" : "to this release");
@@ -141,10 +158,10 @@ final class Nemesis {
                 .collect(Collectors.toSet());
     }
 
-    private Runnable cause(long recorded, Fault fault, Set<Integer> ids) {
+    /** @param others the nodes at the other ends of the affected links */
+    private Runnable cause(long recorded, Fault fault, Set<Integer> ids, Set<Integer> others) {
         List<ChaosNode> nodes = ids.stream().map(cluster::node).toList();
         int first = ids.iterator().next();
-        Set<Integer> others = others(ids);
         return switch (fault) {
             case Fault.Kill kill -> {
                 // In parallel, so that no node notices the end of another.
@@ -179,6 +196,11 @@ final class Nemesis {
                 links(recorded, Link.between(ids, others), new LinkCondition.Lossy(lossy.oneIn()));
             case Fault.Slow slow ->
                 links(recorded, Link.between(ids, others), new LinkCondition.Slow(slow.kilobitsPerSecond()));
+            case Fault.Partial partial -> links(recorded, partial.direction().links(ids, others), partial.condition());
+            case Fault.Delay delay -> {
+                cluster.links().setDelay(Optional.of(delay));
+                yield () -> cluster.links().setDelay(Optional.empty());
+            }
             case Fault.Flap flap -> {
                 Set<Link> links = Link.between(ids, others);
                 yield new Alternation(

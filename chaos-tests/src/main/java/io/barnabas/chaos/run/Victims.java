@@ -26,6 +26,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -84,6 +85,7 @@ final class Victims {
             case Victim.Weakest weakest -> leader(weakest(weakest.draw()));
             case Victim.Follower follower -> follower(follower.draw());
             case Victim.MetadataLeader leader -> metadataLeader();
+            case Victim.MetadataFollower follower -> metadataFollower(nodes, follower.draw());
             case Victim.Coordinator coordinator -> coordinator(coordinator.draw());
             case Victim.Majority majority ->
                 new Found(successive(nodes, majority.draw(), victim.count(nodes.size())), "a majority");
@@ -135,6 +137,12 @@ final class Victims {
                 .filter(quorum -> quorum.leaderId() > 0)
                 .map(quorum -> new Found(List.of(quorum.leaderId()), "leads the metadata"))
                 .orElseGet(Victims::unknown);
+    }
+
+    private Found metadataFollower(List<Integer> nodes, int draw) {
+        List<Integer> followers = new ArrayList<>(nodes);
+        followers.removeAll(metadataLeader().nodes());
+        return new Found(successive(followers, draw, 1), "");
     }
 
     private Found coordinator(int draw) {
@@ -210,6 +218,18 @@ final class Victims {
         }));
         all.sort(Comparator.comparing(replicas -> replicas.partition().toString()));
         return all;
+    }
+
+    /** Asks the preferred replicas to lead, and returns whether all of them did so already. */
+    boolean electPreferredLeaders() {
+        Set<TopicPartition> displaced = partitions().stream()
+                .filter(partition -> partition.leader() != partition.replicas().getFirst())
+                .map(Replicas::partition)
+                .collect(Collectors.toSet());
+        if (!displaced.isEmpty()) {
+            ask(admin.electLeaders(ElectionType.PREFERRED, displaced).partitions());
+        }
+        return displaced.isEmpty();
     }
 
     /** Returns the nodes that the cluster considers alive. */

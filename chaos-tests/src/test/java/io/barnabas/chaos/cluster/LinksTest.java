@@ -2,6 +2,7 @@ package io.barnabas.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
 import java.util.HashMap;
@@ -89,6 +90,9 @@ class LinksTest {
         public void set(Link link, Optional<LinkCondition> condition) {
             condition.ifPresentOrElse(present -> now.put(link, present), () -> now.remove(link));
         }
+
+        @Override
+        public void setDelay(Optional<Fault.Delay> delay) {}
 
         @Override
         public void close() {}

@@ -20,7 +20,8 @@ import org.apache.kafka.common.TopicPartition;
     @JsonSubTypes.Type(value = Answer.Received.class, name = "received"),
     @JsonSubTypes.Type(value = Answer.RegisterValue.class, name = "value"),
     @JsonSubTypes.Type(value = Answer.TopicDescription.class, name = "topic"),
-    @JsonSubTypes.Type(value = Answer.Health.class, name = "health")
+    @JsonSubTypes.Type(value = Answer.Health.class, name = "health"),
+    @JsonSubTypes.Type(value = Answer.Leaders.class, name = "leaders")
 })
 public sealed interface Answer {
 
@@ -115,6 +116,20 @@ public sealed interface Answer {
         /** Returns the response for a topic that does not exist. */
         public static TopicDescription absent() {
             return new TopicDescription(0, Map.of());
+        }
+    }
+
+    /** The known leaders. */
+    record Leaders(@JsonProperty("leaders") List<Leader> leaders) implements Answer {
+
+        /** The leader of a partition, with its leader epoch. */
+        public record Leader(
+                @JsonProperty("p") TopicPartition partition,
+                @JsonProperty("node") int node,
+                @JsonProperty("epoch") long epoch) {}
+
+        public Leaders {
+            leaders = List.copyOf(leaders);
         }
     }
 

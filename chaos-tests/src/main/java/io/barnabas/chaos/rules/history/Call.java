@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = Call.DeleteTopic.class, name = "delete"),
     @JsonSubTypes.Type(value = Call.SetConfig.class, name = "config"),
     @JsonSubTypes.Type(value = Call.Describe.class, name = "describe"),
-    @JsonSubTypes.Type(value = Call.Health.class, name = "health")
+    @JsonSubTypes.Type(value = Call.Health.class, name = "health"),
+    @JsonSubTypes.Type(value = Call.Probe.class, name = "probe"),
+    @JsonSubTypes.Type(value = Call.Leaders.class, name = "leaders")
 })
 public sealed interface Call {
 
@@ -348,6 +350,49 @@ public sealed interface Call {
         @Override
         public Class<Answer.TopicDescription> answer() {
             return Answer.TopicDescription.class;
+        }
+    }
+
+    /** The work of a {@link Probe}. */
+    enum Task {
+        RECORDS("write and read"),
+        UNREPLICATED("write and read with one replica"),
+        GROUP("commit in a group"),
+        TRANSACTION("commit a transaction");
+
+        private final String words;
+
+        Task(String words) {
+            this.words = words;
+        }
+
+        /** Returns a description for the user. */
+        public String words() {
+            return words;
+        }
+    }
+
+    /**
+     * Does a task with clients that have default settings, to measure how long they wait.
+     *
+     * @param id the topic, group or transactional id
+     * @param isNew whether the clients are created for this call
+     */
+    record Probe(
+            @JsonProperty("task") Task task,
+            @JsonProperty("id") String id,
+            @JsonProperty("new") boolean isNew) implements Call {
+        @Override
+        public Class<Answer.Done> answer() {
+            return Answer.Done.class;
+        }
+    }
+
+    /** Asks for the leaders of a topic's partitions, or of the metadata quorum. */
+    record Leaders(@JsonProperty("topic") String topic) implements Call {
+        @Override
+        public Class<Answer.Leaders> answer() {
+            return Answer.Leaders.class;
         }
     }
 

@@ -2,6 +2,7 @@ package io.barnabas.chaos.rules.plan;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Set;
 
 /** A fault that is injected into a cluster, lasts for some time, and is healed. */
 public sealed interface Fault {
@@ -199,6 +200,50 @@ public sealed interface Fault {
 
     /** Limits the bandwidth between the victim and the other nodes. */
     record Slow(Victim victim, int kilobitsPerSecond) implements OfLinks {}
+
+    /** The links that a fault affects, as seen from its victim. */
+    enum Direction {
+        TO,
+        FROM,
+        TO_AND_FROM;
+
+        /** Returns the links between the victim and its peers that have this direction. */
+        public Set<Link> links(Set<Integer> victim, Set<Integer> peers) {
+            return switch (this) {
+                case TO -> Link.from(victim, peers);
+                case FROM -> Link.from(peers, victim);
+                case TO_AND_FROM -> Link.between(victim, peers);
+            };
+        }
+    }
+
+    /** Imposes a condition on the links between the victim and one other node, or all others. */
+    record Partial(Victim victim, Direction direction, Victim peers, LinkCondition condition) implements OfLinks {
+
+        public static final String OF_LINK = "bad-link";
+        public static final String OF_NODE = "bad-links";
+
+        @Override
+        public String kind() {
+            return peers instanceof Victim.Everyone ? OF_NODE : OF_LINK;
+        }
+    }
+
+    /** Delays all packets, also those of clients, with jitter, and drops some. */
+    record Delay(Duration roundTrip, int lossPercent) implements OfLinks {
+
+        public static final String KIND = "delay";
+
+        @Override
+        public Victim victim() {
+            return new Victim.Everyone();
+        }
+
+        @Override
+        public int hits(int nodes) {
+            return 0;
+        }
+    }
 
     /** Fills the victim's disk. */
     record DiskFull(Victim victim) implements Fault {

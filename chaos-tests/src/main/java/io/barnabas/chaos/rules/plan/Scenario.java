@@ -2,6 +2,7 @@ package io.barnabas.chaos.rules.plan;
 
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -62,6 +63,25 @@ public record Scenario(
         public int kinds() {
             return sources.size();
         }
+    }
+
+    /** The faults of a scenario that checks availability. Each occurs once, and lasts longer if there is more time. */
+    record Series(List<IntFunction<Fault>> byDraw) implements Source {
+
+        @Override
+        public Fault next(SplittableRandom random, Powers powers, int turn) {
+            return byDraw.get(turn % kinds()).apply(random.nextInt(powers.nodes()));
+        }
+
+        @Override
+        public int kinds() {
+            return byDraw.size();
+        }
+    }
+
+    /** Returns whether new clients must be served during the faults. */
+    public boolean checksAvailability() {
+        return faults instanceof Series;
     }
 
     /** Returns whether the scenario is possible in a cluster. */

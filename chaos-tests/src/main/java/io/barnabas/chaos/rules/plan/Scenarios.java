@@ -282,8 +282,9 @@ public final class Scenarios {
                     false,
                     Scenarios::storm));
 
-    private static final List<Scenario> ALL_OF_THEM =
-            Stream.concat(OTHERS.stream(), LONG_ONES.stream()).toList();
+    private static final List<Scenario> ALL_OF_THEM = Stream.of(OTHERS, LONG_ONES, AvailabilityScenarios.ALL)
+            .flatMap(List::stream)
+            .toList();
 
     private Scenarios() {}
 

@@ -36,7 +36,7 @@ public final class Schedule {
     }
 
     /**
-     * Returns a plan. A single scenario gets the whole duration. Several get equal slices in an order that depends on
+     * Returns a plan. A single scenario gets the whole duration. Several get slices in an order that depends on
      * the seed, and those for which no slice of 20 s remains are left out.
      *
      * @throws IllegalArgumentException when none of the scenarios is possible
@@ -75,13 +75,43 @@ public final class Schedule {
             turns.remove(turns.lastIndexOf(last));
             leftOut.add(last.name() + " (no time)");
         }
-        int sliceMs = (lengthMs - CALM_MS) / turns.size();
-        for (int i = 0; i < turns.size(); i++) {
-            schedule.fill(turns.get(i), CALM_MS + i * sliceMs, CALM_MS + (i + 1) * sliceMs);
+        // Time beyond the shortest slices goes first to the scenarios that have a series of faults.
+        int spareMs = Math.max(0, lengthMs - CALM_MS - turns.size() * LEAST_SLICE_MS);
+        int further = turns.stream().mapToInt(Schedule::furtherFaults).sum();
+        int furtherMs = Math.min(LEAST_SLICE_MS, spareMs / Math.max(1, further));
+        int sliceMs = (lengthMs - CALM_MS - further * furtherMs) / turns.size();
+        int fromMs = CALM_MS;
+        for (Scenario scenario : turns) {
+            int toMs = fromMs + sliceMs + furtherFaults(scenario) * furtherMs;
+            if (scenario.checksAvailability()) {
+                schedule.fillWithSeries(scenario, fromMs, toMs);
+            } else {
+                schedule.fill(scenario, fromMs, toMs);
+            }
+            fromMs = toMs;
         }
         schedule.steps.sort(Comparator.comparing(Step::at));
         return new Plan(
                 schedule.steps, duration, turns.stream().map(Scenario::name).toList(), leftOut);
+    }
+
+    private static int furtherFaults(Scenario scenario) {
+        return scenario.checksAvailability() ? scenario.faults().kinds() - 1 : 0;
+    }
+
+    /** Plans as many successive faults of a series as fit, from a random one on. None of them is skipped. */
+    private void fillWithSeries(Scenario scenario, int fromMs, int toMs) {
+        int quietMs = scenario.quiet().fromMs();
+        int kinds = scenario.faults().kinds();
+        int count = Math.min(kinds, (toMs - fromMs) / (scenario.hold().fromMs() + quietMs));
+        int first = count == kinds ? 0 : random.nextInt(kinds);
+        for (int i = 0; i < count; i++) {
+            int eachMs = (toMs - fromMs) / count;
+            Duration begin = Duration.ofMillis(fromMs + (long) i * eachMs);
+            Fault fault = scenario.faults().next(random, powers, first + i);
+            steps.add(new Step.Begin(begin, ++faults, scenario.name(), fault, NEVER, true));
+            steps.add(new Step.Heal(begin.plusMillis(eachMs - quietMs), faults, false));
+        }
     }
 
     /** An active fault. */

@@ -21,6 +21,9 @@ public sealed interface Victim {
     /** The leader of the metadata quorum. */
     record MetadataLeader() implements Victim {}
 
+    /** A node that does not lead the metadata quorum. */
+    record MetadataFollower(int draw) implements Victim {}
+
     /** The coordinator of a consumer group. */
     record Coordinator(int draw) implements Victim {}
 
@@ -38,6 +41,7 @@ public sealed interface Victim {
             case Weakest weakest -> 1;
             case Follower follower -> 1;
             case MetadataLeader leader -> 1;
+            case MetadataFollower follower -> 1;
             case Coordinator coordinator -> 1;
             case Majority majority -> nodes / 2 + 1;
             case Everyone everyone -> nodes;

@@ -107,6 +107,8 @@ public final class Turns implements Observer {
             case Call.DeleteTopic delete -> delete.topic();
             case Call.SetConfig config -> config.topic();
             case Call.Describe describe -> describe.topic();
+            case Call.Probe probe -> probe.id();
+            case Call.Leaders leaders -> leaders.topic();
             case Call.Health health -> health.node();
         };
     }

@@ -1,0 +1,62 @@
+package io.barnabas.chaos.run.load;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.requests.FindCoordinatorRequest;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.apache.kafka.common.requests.FindCoordinatorResponse;
+
+/** Finds group ids or transactional ids whose coordinators are all nodes in turn. */
+final class CoordinatedIds {
+
+    /** So many that a client has long ended when its id is used again. */
+    private static final int CANDIDATES = 500;
+
+    private static final int ATTEMPTS = 120;
+    private static final Duration PAUSE = Duration.ofMillis(500);
+
+    private CoordinatedIds() {}
+
+    /**
+     * Returns ids that begin with a prefix.
+     *
+     * @throws IllegalStateException when a node coordinates none of them
+     */
+    static List<String> find(List<String> nodes, CoordinatorType type, String prefix) throws InterruptedException {
+        FindCoordinatorRequestData request = new FindCoordinatorRequestData()
+                .setKeyType(type.id())
+                .setCoordinatorKeys(
+                        IntStream.range(0, CANDIDATES).mapToObj(i -> prefix + i).toList());
+        String problem = "";
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            try (NodeConnection node = new NodeConnection(nodes.getFirst())) {
+                Map<Integer, List<String>> byNode = new TreeMap<>();
+                node.ask(new FindCoordinatorRequest.Builder(request), FindCoordinatorResponse.class)
+                        .coordinators()
+                        .forEach(found -> byNode.computeIfAbsent(found.nodeId(), _ -> new ArrayList<>())
+                                .add(found.key()));
+                if (byNode.size() == nodes.size() && !byNode.containsKey(-1)) {
+                    return interleave(List.copyOf(byNode.values()));
+                }
+                problem = "the coordinators are " + byNode.keySet();
+            } catch (IOException e) {
+                problem = e.toString();
+            }
+            Thread.sleep(PAUSE);
+        }
+        throw new IllegalStateException("not every node is a coordinator of " + prefix + "*: " + problem);
+    }
+
+    private static List<String> interleave(List<List<String>> lists) {
+        return IntStream.range(0, lists.stream().mapToInt(List::size).min().orElseThrow())
+                .boxed()
+                .flatMap(i -> lists.stream().map(list -> list.get(i)))
+                .toList();
+    }
+}
