@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
             "  barnabas chaos run --scenario storm --nodes 5",
             "  barnabas chaos run --scenario replace-disks --duration 4m",
             "  barnabas chaos run --scenario kill-to-the-last --nodes 5 --duration 4m",
+            "  barnabas chaos run --scenario cut-link,wrong-mtu --duration 422s",
             "  barnabas chaos run --scenario balance --duration 4m",
             "  barnabas chaos run --scenario bucket --duration 2m",
             "  barnabas chaos run --scenario delayed --duration 140s",
@@ -62,7 +63,8 @@ public final class ChaosRunCommand implements ChaosSubcommand {
             defaultValue = "all",
             converter = ScenarioChoice.Converter.class,
             description = {
-                "The scenarios to run, which share the duration. 'all' selects every scenario except rolling-replacement, replace-disks, lose-files, upgrade,"
+                "The scenarios to run, which share the duration. 'all' selects every scenario except cut-link, cut-node, wrong-mtu, narrow-link, delay,"
+                        + " rolling-replacement, replace-disks, lose-files, upgrade,"
                         + " balance, bucket, delayed and kill-to-the-last (default: ${DEFAULT-VALUE}). Scenarios listed in addition to 'all' get their time first."
                         + " 'barnabas chaos list' lists the scenarios."
             })

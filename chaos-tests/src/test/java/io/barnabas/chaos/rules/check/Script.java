@@ -118,7 +118,11 @@ final class Script {
     }
 
     Script fault(long number) {
-        history.add(new Event.FaultBegin(tick(), number, "kill", List.of("node-1")));
+        return fault(number, "kill");
+    }
+
+    Script fault(long number, String kind) {
+        history.add(new Event.FaultBegin(tick(), number, kind, List.of("node-1")));
         return this;
     }
 

@@ -31,6 +31,8 @@ class JournalTest {
             new Call.Finish("workers", ORDERS, List.of(12L, 13L), true),
             new Call.SetConfig("churn", "retention.ms", null),
             new Call.Health("127.0.0.1:9092"),
+            new Call.Probe(Call.Task.GROUP, "probes-group-1", true),
+            new Call.Leaders("orders-eu"),
             new Call.Describe("churn"));
 
     private static final List<Result> RESULTS = List.of(
@@ -44,6 +46,7 @@ class JournalTest {
             new Result.Ok(new Answer.FoundOffset(5, 1_700_000_000_000L)),
             new Result.Ok(new Answer.Taken(2, records(12, 13), List.of(1, 2))),
             new Result.Ok(new Answer.Health(true, List.of(ORDERS))),
+            new Result.Ok(new Answer.Leaders(List.of(new Answer.Leaders.Leader(ORDERS, 2, 7)))),
             new Result.Ok(new Answer.RegisterValue(99)),
             new Result.Ok(new Answer.TopicDescription(6, Map.of("retention.ms", "60000"))));
 

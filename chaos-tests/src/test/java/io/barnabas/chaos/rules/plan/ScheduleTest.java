@@ -64,8 +64,28 @@ class ScheduleTest {
             }
         }
         assertThat(active).as(run).isEmpty();
-        // Ten minutes have room for many faults.
-        assertThat(begun).as(run).hasSizeGreaterThan(20);
+        // Ten minutes have room for many faults, or for a whole series.
+        assertThat(begun)
+                .as(run)
+                .hasSizeGreaterThanOrEqualTo(
+                        scenario.checksAvailability() ? scenario.faults().kinds() : 21);
+    }
+
+    @Test
+    void twentySecondsForEachFaultSufficeForAllFaultsOfAvailability() {
+        Duration duration = Duration.ofSeconds(43 * 20 + 2);
+        List<Step> steps = Schedule.of(AvailabilityScenarios.ALL, new Powers(3, EVERYTHING), duration, Seeds.draw())
+                .steps();
+
+        assertThat(steps).hasSize(2 * 43);
+        Set<Fault> faults = new HashSet<>();
+        for (int i = 0; i < steps.size(); i += 2) {
+            Step.Begin begin = (Step.Begin) steps.get(i);
+            assertThat(faults.add(begin.what())).isTrue();
+            assertThat(begin.until()).isGreaterThan(duration);
+            assertThat(steps.get(i + 1).at().minus(begin.at())).hasSeconds(16);
+        }
+        assertThat(Scenarios.withoutLongOnes()).noneMatch(Scenario::checksAvailability);
     }
 
     @Test
