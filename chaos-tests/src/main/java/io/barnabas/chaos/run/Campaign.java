@@ -4,6 +4,7 @@ import io.barnabas.chaos.rules.check.InjectedFaults;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.check.NewClientsServed;
 import io.barnabas.chaos.rules.check.ProbedFaults;
+import io.barnabas.chaos.rules.check.ServiceResumes;
 import io.barnabas.chaos.rules.check.Unavailability;
 import io.barnabas.chaos.rules.plan.Plan;
 import io.barnabas.chaos.rules.plan.Step;
@@ -127,9 +128,12 @@ final class Campaign {
                     }
                     if (ProbedFaults.isProbed(kind)) {
                         awaitProgress(kind);
-                        shiftedNs = System.nanoTime() - step.at().toNanos();
                     }
                     nemesis.heal(heal.fault()).ifPresent(trouble -> commentary.say("healing is postponed: " + trouble));
+                    if (ProbedFaults.isProbed(kind)) {
+                        // Even if the run is late, the next fault must not delay the clients that this repair has to serve.
+                        waitUntil(System.nanoTime() + ServiceResumes.LIMIT.toNanos() + PROMPT_NS);
+                    }
                 }
             }
         }

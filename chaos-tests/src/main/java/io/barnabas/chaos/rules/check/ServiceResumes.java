@@ -11,7 +11,8 @@ import java.util.function.ToLongFunction;
  */
 public final class ServiceResumes extends ProbedFaults {
 
-    private static final Duration LIMIT = Duration.ofSeconds(3);
+    /** The time that a client may wait after the repair. */
+    public static final Duration LIMIT = Duration.ofSeconds(3);
 
     @Override
     public String promise() {
