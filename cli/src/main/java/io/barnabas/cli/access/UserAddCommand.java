@@ -96,7 +96,7 @@ final class UserAddCommand implements Runnable {
             rules.forEach(rule -> AclAddCommand.check(rule, new Schedules(cluster, admin), spec.commandLine()));
             // The password is saved first, so that no user is created whose password is lost.
             if (save != null) {
-                save(save, password);
+                save(save, cluster.severalNodes(admin), password);
             }
             if (!rules.isEmpty()) {
                 cluster.get(admin.createAcls(rules).all());
@@ -139,11 +139,11 @@ final class UserAddCommand implements Runnable {
                 true);
     }
 
-    private void save(Path file, String password) {
+    private void save(Path file, String servers, String password) {
         try {
             DurableFile.replaceSecret(
                     file.toAbsolutePath(),
-                    ClientSettings.of(cluster.bootstrap(), cluster.trustedCertificates(), name.login(), password));
+                    ClientSettings.of(servers, cluster.trustedCertificates(), name.login(), password));
         } catch (IOException e) {
             throw new CommandFailedException("cannot write " + file + ": " + Failures.line(e), e);
         }

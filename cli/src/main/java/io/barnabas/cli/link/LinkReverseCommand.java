@@ -159,7 +159,7 @@ final class LinkReverseCommand implements Runnable {
     private LinkSpec linkSpec(LinkView link) {
         PrintWriter err = spec.commandLine().getErr();
         LinkSpec given =
-                definition.spec(from != null ? from : cluster.atAllNodes().bootstrap(), false, err);
+                definition.spec(from != null ? from : cluster.atSeveralNodes().bootstrap(), false, err);
         Map<String, String> settings = given.settings();
         Optional<Path> ownLogin = cluster.loginFile();
         if (settings == null && ownLogin.isPresent()) {

@@ -13,6 +13,7 @@ import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
+import io.barnabas.net.node.data.DurableFile;
 import io.barnabas.net.node.data.FirstUsers;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;
@@ -127,6 +128,7 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
         String password = NodeSecurity.newPassword();
         FirstUsers.add(nodes.getFirst().home().resolve("data"), NodeSecurity.ADMIN, password);
         ClientSettings.writeForAdmin(clientSettings(), bootstrap(), first.authority(), password);
+        KnownClusters.remember(bootstrap(), clientSettings());
     }
 
     /** Returns a join token for another node; empty when no node here has the cluster's certificate authority. */
@@ -246,9 +248,7 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
             LocalCluster all = find(directory).orElseThrow();
             Optional<Path> login = all.login();
             if (login.isPresent()) {
-                String line = Matcher.quoteReplacement("bootstrap.servers=" + all.bootstrap());
-                Files.writeString(
-                        login.get(), Files.readString(login.get()).replaceFirst("(?m)^bootstrap\\.servers=.*$", line));
+                all.listNodesIn(login.get());
                 KnownClusters.remember(moved.bootstrap(), login.get());
             } else {
                 KnownClusters.forget(moved.bootstrap());
@@ -257,6 +257,12 @@ public record LocalCluster(Path directory, List<LocalNode> nodes) {
         } catch (IOException e) {
             throw new CommandFailedException("cannot change the ports in " + directory + ": " + Failures.line(e), e);
         }
+    }
+
+    /** Replaces the {@code bootstrap.servers} in a client file with these nodes. */
+    void listNodesIn(Path login) throws IOException {
+        String line = Matcher.quoteReplacement("bootstrap.servers=" + bootstrap());
+        DurableFile.replaceSecret(login, Files.readString(login).replaceFirst("(?m)^bootstrap\\.servers=.*$", line));
     }
 
     /** Returns the same nodes as their settings describe them now. */

@@ -154,7 +154,7 @@ public record NodeJoin(Path directory, JoinTarget target, Optional<JoinToken> to
         }
     }
 
-    /** Lets commands on this machine log in at the new node as they do at the node that it joins through. */
+    /** Lets commands on this machine log in at the new node as they do at the node that it joins through, and adds the node to the directory's client file. */
     private void rememberLogin(LocalNode node) throws IOException {
         Optional<Path> login =
                 token.flatMap(_ -> KnownClusters.find(target.address().toString()));
@@ -162,6 +162,10 @@ public record NodeJoin(Path directory, JoinTarget target, Optional<JoinToken> to
             KnownClusters.remember(node.address().toString(), login.get());
         } else {
             KnownClusters.forget(node.address().toString());
+        }
+        LocalCluster grown = LocalCluster.find(directory).orElseThrow();
+        if (grown.login().isPresent()) {
+            grown.listNodesIn(grown.clientSettings());
         }
     }
 

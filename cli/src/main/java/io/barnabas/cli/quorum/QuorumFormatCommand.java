@@ -3,9 +3,11 @@ package io.barnabas.cli.quorum;
 import io.barnabas.cli.secure.ClientSettings;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.secure.NodeSecurity;
+import io.barnabas.cli.shared.BootstrapServers;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
+import io.barnabas.cli.shared.KnownClusters;
 import io.barnabas.cli.shared.Program;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectories;
@@ -255,7 +257,17 @@ final class QuorumFormatCommand implements Runnable {
         if (ofMetrics.isPresent()) {
             FirstUsers.addMonitor(node.metadataDir(), NodeSecurity.MONITOR, ofMetrics.get());
         }
-        ClientSettings.writeForAdmin(clientSettings(), node.bootstrap(), security.authority(), password);
+        String servers = BootstrapServers.of(node);
+        ClientSettings.writeForAdmin(clientSettings(), servers, security.authority(), password);
+        // Only this node's address is certain to belong to this cluster.
+        KnownClusters.remember(node.bootstrap(), clientSettings());
+        if (!servers.contains(",") && node.raft().voters().size() > 1) {
+            spec.commandLine()
+                    .getErr()
+                    .println(
+                            "warning: " + clientSettings()
+                                    + " lists only this node; add the client addresses of two other nodes to its bootstrap.servers");
+        }
         security.configure();
         return Optional.of(password);
     }

@@ -1,6 +1,5 @@
 package io.barnabas.cli.secure;
 
-import io.barnabas.cli.shared.KnownClusters;
 import io.barnabas.net.node.data.DurableFile;
 import io.barnabas.net.text.PropertiesText;
 import java.io.IOException;
@@ -44,11 +43,8 @@ public final class ClientSettings {
         return login.find() ? Optional.of(login.group(1)) : Optional.empty();
     }
 
-    /**
-     * Writes the administrator's file, and records it by the cluster's addresses, so that this machine's commands find it.
-     */
+    /** Writes the administrator's file. */
     public static void writeForAdmin(Path file, String bootstrap, Path authority, String password) throws IOException {
         DurableFile.replaceSecret(file, of(bootstrap, authority, NodeSecurity.ADMIN, password));
-        KnownClusters.remember(bootstrap, file);
     }
 }

@@ -2,14 +2,13 @@ package io.barnabas.cli.shared;
 
 import static java.util.Objects.requireNonNull;
 
+import io.barnabas.cli.shared.PortProbe.Answer;
 import io.barnabas.net.client.KafkaConnection;
 import io.barnabas.net.client.RemoteCondition;
 import io.barnabas.net.compare.ClusterAccess;
 import io.barnabas.net.text.PropertiesText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -18,11 +17,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.ClientDnsLookup;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.CommonClientConfigs;
@@ -30,6 +30,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ClassicGroupDescription;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
@@ -63,7 +64,6 @@ import picocli.CommandLine.Option;
 public final class ClusterClient implements ClusterAccess {
 
     private static final int TIMEOUT_MS = 15_000;
-    private static final int CONNECT_TIMEOUT_MS = 2_000;
 
     /** How long the leaders of partitions have for an answer; a new one is elected in a fraction of that. */
     private static final int LEADER_MS = 5_000;
@@ -116,37 +116,36 @@ public final class ClusterClient implements ClusterAccess {
         this.expectedUp = true;
     }
 
-    /** Returns a client with the same login that asks all live nodes first, and so outlasts the loss of any one. */
-    public ClusterClient atAllNodes() {
+    /** Returns a client with the same login that asks several nodes first, and so outlasts the loss of any one. */
+    public ClusterClient atSeveralNodes() {
         try (Admin admin = admin()) {
-            String all = get(admin.describeCluster().nodes()).stream()
-                    .map(node -> Utils.formatAddress(node.host(), node.port()))
-                    .collect(Collectors.joining(","));
-            return new ClusterClient(all, loginFile().orElse(null));
+            return new ClusterClient(severalNodes(admin), loginFile().orElse(null));
         }
+    }
+
+    /** Returns {@link BootstrapServers} of the cluster, as its nodes advertise them on this client's listener. */
+    public String severalNodes(Admin admin) {
+        return BootstrapServers.of(get(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
+                .nodes()));
     }
 
     @Override
     public String bootstrap() {
         // Parsed as in Kafka's clients: a blank beside a comma is no part of a name.
-        return Arrays.stream(servers().split(","))
+        return Arrays.stream(givenServers().orElse("127.0.0.1").split(","))
                 .map(String::strip)
                 .filter(server -> !server.isEmpty())
                 .map(server -> server.matches(".*:\\d+") ? server : server + ":" + USUAL_PORT)
                 .collect(Collectors.joining(","));
     }
 
-    private String servers() {
-        if (bootstrap != null) {
-            return bootstrap;
-        }
-        Object configured =
-                clientConfig == null ? null : read(clientConfig).get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG);
-        return configured != null
-                ? configured.toString()
-                : Optional.ofNullable(System.getenv("BARNABAS_BOOTSTRAP"))
-                        .filter(set -> !set.isEmpty())
-                        .orElse("127.0.0.1:9092");
+    private Optional<String> givenServers() {
+        return Optional.ofNullable(bootstrap)
+                .or(() -> Optional.ofNullable(clientConfig)
+                        .map(file -> read(file).get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG))
+                        .map(Object::toString))
+                .or(() ->
+                        Optional.ofNullable(System.getenv("BARNABAS_BOOTSTRAP")).filter(set -> !set.isEmpty()));
     }
 
     /** Returns the login settings; none for a cluster without authentication. */
@@ -213,13 +212,13 @@ public final class ClusterClient implements ClusterAccess {
         Map<String, Object> config = common();
         config.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, (int) requestTimeout.toMillis());
         config.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) callTimeout.toMillis());
-        return create(() -> Admin.create(config));
+        return create(config, Admin::create);
     }
 
     public Producer<byte[], byte[]> producer(Map<String, Object> overrides) {
         Map<String, Object> config = common();
         config.putAll(overrides);
-        return create(() -> new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer()));
+        return create(config, all -> new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer()));
     }
 
     public Consumer<byte[], byte[]> consumer() {
@@ -234,15 +233,15 @@ public final class ClusterClient implements ClusterAccess {
         config.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         config.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MS);
         config.putAll(overrides);
-        Properties properties = new Properties();
-        properties.putAll(config);
-        return create(() -> new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+        return create(
+                config, all -> new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 
     /** Returns a member of a share group (KIP-932). */
     public ShareConsumer<byte[], byte[]> shareConsumer(Map<String, Object> config) {
-        return create(() -> new KafkaShareConsumer<>(
-                shareConsumerSettings(config), new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+        return create(
+                shareConsumerSettings(config),
+                all -> new KafkaShareConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 
     /** Returns the settings that every client of this cluster needs, for clients that are created elsewhere. */
@@ -266,20 +265,16 @@ public final class ClusterClient implements ClusterAccess {
         config.put(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, 500);
         config.put(CommonClientConfigs.RETRY_BACKOFF_MS_CONFIG, 20);
         config.put(CommonClientConfigs.RETRY_BACKOFF_MAX_MS_CONFIG, 200);
-        config.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, CONNECT_TIMEOUT_MS);
+        config.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, PortProbe.TIMEOUT_MS);
         return config;
     }
 
-    private interface Creation<T> {
-        T create();
-    }
-
-    private <T> T create(Creation<T> creation) {
+    private <T> T create(Map<String, Object> config, Function<Map<String, Object>, T> creation) {
         try {
             if (expectedUp) {
-                requireListener();
+                config.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, responsiveServers());
             }
-            return creation.create();
+            return creation.apply(config);
         } catch (KafkaException e) {
             Throwable cause = e;
             while (cause.getCause() != null) {
@@ -295,13 +290,24 @@ public final class ClusterClient implements ClusterAccess {
     }
 
     /**
-     * Fails when no address accepts connections. Kafka's clients would try a closed port until their timeout, and a person
-     * should not have to wait for that.
+     * Returns the bootstrap servers without those that are silent while another accepts connections, and fails when all refuse
+     * them. Kafka's clients would try both kinds until their timeouts, and a person should not have to wait for that.
      */
-    private void requireListener() {
-        if (addresses().stream().noneMatch(ClusterClient::isHeard)) {
+    String responsiveServers() {
+        List<InetSocketAddress> addresses = addresses();
+        List<Answer> answers = PortProbe.askAll(addresses);
+        if (answers.stream().allMatch(Answer.REFUSED::equals)) {
             throw refused(null);
         }
+        if (!answers.contains(Answer.ACCEPTED) || !answers.contains(Answer.NONE)) {
+            return bootstrap();
+        }
+        return IntStream.range(0, addresses.size())
+                .filter(i -> answers.get(i) != Answer.NONE)
+                .mapToObj(addresses::get)
+                .map(address -> Utils.formatAddress(address.getHostString(), address.getPort()))
+                .distinct()
+                .collect(Collectors.joining(","));
     }
 
     private List<InetSocketAddress> addresses() {
@@ -317,7 +323,7 @@ public final class ClusterClient implements ClusterAccess {
     /** Returns the nodes that accept no connection at the address that they give clients. */
     public List<Node> unreachable(Collection<Node> nodes) {
         return nodes.parallelStream()
-                .filter(node -> !accepts(new InetSocketAddress(node.host(), node.port()), false))
+                .filter(node -> PortProbe.ask(new InetSocketAddress(node.host(), node.port())) != Answer.ACCEPTED)
                 .toList();
     }
 
@@ -338,24 +344,6 @@ public final class ClusterClient implements ClusterAccess {
                 ? Optional.empty()
                 : Optional.of("cannot connect to " + places(down)
                         + ", so this output may be out of date; run 'barnabas status'");
-    }
-
-    /** Whether an address accepts connections. One that is slow to accept may be busy, and counts. */
-    private static boolean isHeard(InetSocketAddress address) {
-        return accepts(address, true);
-    }
-
-    /** @param slow what to return when nothing answers, as when a machine is switched off */
-    private static boolean accepts(InetSocketAddress address, boolean slow) {
-        try (Socket socket = new Socket()) {
-            socket.connect(address, CONNECT_TIMEOUT_MS);
-            return true;
-        } catch (SocketTimeoutException e) {
-            return slow;
-        } catch (IOException e) {
-            // The connection is refused, or there is no route.
-            return false;
-        }
     }
 
     /**
@@ -528,8 +516,9 @@ public final class ClusterClient implements ClusterAccess {
         if (other.isPresent()) {
             return new CommandFailedException(other.get(), cause);
         }
-        List<InetSocketAddress> refusing =
-                addresses().stream().filter(address -> !isHeard(address)).toList();
+        List<InetSocketAddress> refusing = addresses().stream()
+                .filter(address -> PortProbe.ask(address) == Answer.REFUSED)
+                .toList();
         if (refusing.size() == addresses().size()) {
             return refused(cause);
         }
@@ -555,8 +544,10 @@ public final class ClusterClient implements ClusterAccess {
         }
         return new CommandFailedException(
                 "no cluster answers at " + bootstrap()
-                        + "; check that its nodes have started, or specify another address with --bootstrap-server."
-                        + " To create a local cluster, run 'barnabas quorum bootstrap --local 3 --dir DIR'",
+                        + "; check that its nodes have started, or specify another address with --bootstrap-server"
+                        + (givenServers().isPresent()
+                                ? ""
+                                : ". To create a local cluster, run 'barnabas quorum bootstrap --local 3 --dir DIR'"),
                 cause);
     }
 }

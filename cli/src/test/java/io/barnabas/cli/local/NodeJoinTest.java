@@ -126,6 +126,11 @@ class NodeJoinTest {
                     .hasValue(scratch.resolve("a/client.properties"));
             // Returns once the node has registered.
             Node.start(second.config()).close();
+
+            LocalNode third = join("a", first, token);
+            assertThat(scratch.resolve("a/client.properties"))
+                    .content()
+                    .contains("bootstrap.servers=" + first.address() + "," + third.address() + "\n");
         }
     }
 

@@ -267,6 +267,17 @@ class QuorumFormatCommandTest {
     }
 
     @Test
+    void theFileOfAdminListsThreeNodes() throws IOException {
+        Files.writeString(config, SETTINGS.replace("7@", "8@127.0.0.2:19092,9@127.0.0.3:19092,7@"));
+
+        assertThat(format("--secure").exit()).isZero();
+
+        assertThat(directory.resolve("client.properties"))
+                .content()
+                .contains("bootstrap.servers=127.0.0.1:9092,127.0.0.2:9092,127.0.0.3:9092\n");
+    }
+
+    @Test
     void passwordsComeFromFilesAndAreNotShown() throws IOException {
         Path admin = Files.writeString(directory.resolve("admin"), "\uFEFFopen sesame\r\n");
         Path metrics = Files.writeString(directory.resolve("metrics"), "only-looking");

@@ -1,11 +1,18 @@
 package io.barnabas.cli.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,5 +40,32 @@ class ClusterClientTest {
         new CommandLine(cluster).parseArgs("--client-config", file.toString());
 
         assertThat(cluster.bootstrap()).isEqualTo("a:1,b:2");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aSilentAddressIsLeftOutWhileAnotherAccepts() throws IOException {
+        InetAddress host = InetAddress.getByName("127.0.0.1");
+        try (ServerSocket silent = new ServerSocket(0, 1, host);
+                ServerSocket live = new ServerSocket(0, 1, host);
+                // With a full backlog, the system drops further attempts to connect.
+                Socket _ = new Socket(host, silent.getLocalPort());
+                Socket _ = new Socket(host, silent.getLocalPort())) {
+            String address = "127.0.0.1:" + live.getLocalPort();
+
+            assertThat(new ClusterClient("127.0.0.1:" + silent.getLocalPort() + "," + address).responsiveServers())
+                    .isEqualTo(address);
+        }
+    }
+
+    @Test
+    void noLocalClusterIsSuggestedForAGivenAddress() throws IOException {
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress("127.0.0.1", 0));
+
+            assertThatThrownBy(new ClusterClient("127.0.0.1:" + closed.getLocalPort(), null)::admin)
+                    .hasMessageStartingWith("no cluster answers at")
+                    .hasMessageNotContaining("local cluster");
+        }
     }
 }

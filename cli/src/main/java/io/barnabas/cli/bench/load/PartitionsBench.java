@@ -59,7 +59,7 @@ public final class PartitionsBench {
 
     public PartitionsBench(ClusterClient cluster, BenchNodes nodes, Settings settings) {
         // The node that is killed may be the only one that the user has named.
-        this.cluster = settings.kill().isPresent() ? cluster.atAllNodes() : cluster;
+        this.cluster = settings.kill().isPresent() ? cluster.atSeveralNodes() : cluster;
         this.nodes = nodes;
         this.settings = settings;
     }

@@ -119,8 +119,13 @@ public record NodeConfig(
 
     /** The address that clients bootstrap from, as host:port. */
     public String bootstrap() {
+        return clientAddress().toString();
+    }
+
+    /** The advertised address of the first listener. */
+    public HostPort clientAddress() {
         Endpoint first = advertised.getFirst();
-        return first.host() + ":" + first.port();
+        return new HostPort(first.host(), first.port());
     }
 
     /**
