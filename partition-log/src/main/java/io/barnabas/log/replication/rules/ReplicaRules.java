@@ -201,10 +201,13 @@ public final class ReplicaRules {
             case Message.FindLeader ask -> {
                 if (role instanceof Leading) {
                     send(from, leadMessage(ask.forNewLog()));
+                } else if (follows(from) && ask.epoch() >= stored.currentEpoch()) {
+                    // A leader seeks no leader: the sender has stepped down, and may be unable to request votes.
+                    leaderLost();
                 }
             }
             case Message.SteppedDown(int epoch, long generation) -> {
-                if (role instanceof Following follower && follower.leader().equals(Optional.of(from))) {
+                if (follows(from)) {
                     leaderLost();
                 }
                 forget(from);
@@ -246,7 +249,7 @@ public final class ReplicaRules {
     }
 
     private void vote(ReplicaId from, Message.VoteRequest ask) {
-        if (role instanceof Following follower && follower.leader().equals(Optional.of(from))) {
+        if (follows(from)) {
             // A leader requests no votes: the sender leads no more.
             leaderLost();
         }
@@ -265,6 +268,10 @@ public final class ReplicaRules {
         if (ask.preVote() && role instanceof Leading) {
             send(from, leadMessage(false));
         }
+    }
+
+    private boolean follows(ReplicaId leader) {
+        return role instanceof Following follower && follower.leader().equals(Optional.of(leader));
     }
 
     private boolean hasLeader() {

@@ -216,6 +216,24 @@ class ReplicaRulesTest {
                 .containsExactly(new Effect.Send(returned, new Message.VoteResponse(1, 1, true, true, 0)));
     }
 
+    /** Otherwise it would refuse all pre-votes for as long as it hears the heartbeats of that node. */
+    @Test
+    void aFollowerGivesUpALeaderThatSeeksALeader() {
+        ReplicaId self = new ReplicaId(1, 0);
+        ReplicaId leader = new ReplicaId(2, 0);
+        ReplicaId other = new ReplicaId(3, 0);
+        StoredState stored = new StoredState(0, LeaderHistory.NEW, Members.of(1, self, leader, other));
+        ReplicaState state = ReplicaRules.restore(self, stored, 0, 0, 0, 1);
+        state = hear(state, leader, new Message.BeginEpoch(1, 1, LeaderHistory.NEW.begin(1, 0), 0, false));
+
+        assertThat(hear(state, other, new Message.FindLeader(2, 1, false)).leader())
+                .hasValue(leader);
+        assertThat(hear(state, leader, new Message.FindLeader(0, 1, false)).leader())
+                .hasValue(leader);
+        assertThat(hear(state, leader, new Message.FindLeader(2, 1, false)).leader())
+                .isEmpty();
+    }
+
     @Test
     void committedIsWhatSoManyHoldAsAreAskedFor() {
         ReplicaId leader = new ReplicaId(1, 0);
