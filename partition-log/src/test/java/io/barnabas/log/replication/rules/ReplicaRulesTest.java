@@ -63,8 +63,8 @@ class ReplicaRulesTest {
         for (int i = 0; i < walks * Integer.getInteger("search.times", 1); i++) {
             assertThat(search.walk(new World(bounds, Sabotage.NONE), random, STEPS_IN_A_WALK))
                     .isEmpty();
-            committed += search.committed();
-            begunAnew += search.begunAnew();
+            committed += search.reached().committed();
+            begunAnew += search.reached().begunAnew();
         }
         assertThat(committed).as("records that were committed").isGreaterThan(Seeds.bound(0, walks / 2));
         // Only about one walk in a hundred gets this far.
@@ -78,7 +78,7 @@ class ReplicaRulesTest {
     @ParameterizedTest
     @EnumSource(
             mode = Mode.EXCLUDE,
-            names = {"NONE", "COMMITS_WITHOUT_HISTORY"})
+            names = {"NONE", "COMMITS_WITHOUT_HISTORY", "LEADS_WITHOUT_COMMITS", "NEVER_YIELDS"})
     @Tag("cluster")
     void eachRuleIsNeeded(Sabotage sabotage) {
         Search search = new Search();

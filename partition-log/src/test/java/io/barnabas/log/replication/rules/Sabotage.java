@@ -26,7 +26,11 @@ enum Sabotage {
     /** A new leader serves before it has given up what an earlier one had. */
     SERVES_WHAT_WAS_GIVEN_UP,
     /** A leader that only tells where the log begins does so as if it had sent all records. */
-    REMINDS_OF_UNSENT_RECORDS;
+    REMINDS_OF_UNSENT_RECORDS,
+    /** A leader that commits nothing stays the leader. This and the next cost only availability. */
+    LEADS_WITHOUT_COMMITS,
+    /** A leader that has stepped down because it commits nothing is a candidate in the next election. */
+    NEVER_YIELDS;
 
     /** What a replica that breaks this rule makes of its state. */
     ReplicaState spoil(ReplicaState state) {

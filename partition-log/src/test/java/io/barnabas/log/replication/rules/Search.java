@@ -18,8 +18,7 @@ final class Search {
 
     private final SeenSet seen = new SeenSet();
     private long steps;
-    private int committed;
-    private int begunAnew;
+    private World reached;
 
     /** A moment on the way to the one that is looked at. */
     private record Visit(Supplier<String> what, World world, Iterator<Successor> rest) {}
@@ -34,14 +33,9 @@ final class Search {
         return steps;
     }
 
-    /** Records that were committed in the last {@link #walk}. */
-    int committed() {
-        return committed;
-    }
-
-    /** Replicas that began anew in the last {@link #walk}. */
-    int begunAnew() {
-        return begunAnew;
+    /** The end of the last {@link #walk} that broke no promise. */
+    World reached() {
+        return reached;
     }
 
     /**
@@ -127,8 +121,7 @@ final class Search {
                 return Optional.of(story(way, e));
             }
         }
-        committed = at.committed();
-        begunAnew = at.begunAnew();
+        reached = at;
         return Optional.empty();
     }
 
