@@ -43,7 +43,10 @@ public final class Authority {
 
     private static final String CURVE = "secp256r1";
     private static final Duration OWN_LIFE = Duration.ofDays(3_650);
-    private static final Duration CLOCKS_DIFFER = Duration.ofHours(1);
+
+    /** Certificates are backdated, because TLS checks them by the system clock of a node or client, which may be behind. */
+    private static final Duration CLOCKS_DIFFER = Duration.ofDays(30);
+
     private static final int SERIAL_BITS = 128;
 
     private final X509Certificate certificate;
