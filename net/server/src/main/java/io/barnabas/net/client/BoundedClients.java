@@ -64,7 +64,7 @@ public final class BoundedClients {
         metadata.update(
                 Cluster.bootstrap(ClientUtils.parseAndValidateAddresses(
                         addresses, config.getString(AdminClientConfig.CLIENT_DNS_LOOKUP_CONFIG))),
-                Time.SYSTEM.milliseconds());
+                MonotonicTime.INSTANCE.milliseconds());
         NetworkClient client = network(config, metadata.updater(), new Metrics(), ADMIN_REQUEST_TIMEOUT_MS);
         try {
             // No public factory takes a network client.
@@ -75,7 +75,7 @@ public final class BoundedClients {
                     KafkaClient.class,
                     Time.class);
             create.setAccessible(true);
-            return (Admin) create.invoke(null, config, metadata, client, Time.SYSTEM);
+            return (Admin) create.invoke(null, config, metadata, client, MonotonicTime.INSTANCE);
         } catch (ReflectiveOperationException e) {
             client.close();
             throw new KafkaException("cannot create an admin client", e);
@@ -94,7 +94,7 @@ public final class BoundedClients {
                 MAX_RESPONSE_BYTES,
                 config.getLong(AdminClientConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG),
                 metrics,
-                Time.SYSTEM,
+                MonotonicTime.INSTANCE,
                 "connection",
                 Map.of(),
                 false,
@@ -113,7 +113,7 @@ public final class BoundedClients {
                 timeoutMs,
                 config.getLong(AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG),
                 config.getLong(AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG),
-                Time.SYSTEM,
+                MonotonicTime.INSTANCE,
                 true,
                 new ApiVersions(),
                 null,
@@ -131,7 +131,7 @@ public final class BoundedClients {
         SecurityProtocol protocol =
                 SecurityProtocol.forName(config.getString(AdminClientConfig.SECURITY_PROTOCOL_CONFIG));
         if (protocol == SecurityProtocol.PLAINTEXT || protocol == SecurityProtocol.SSL) {
-            return ClientUtils.createChannelBuilder(config, Time.SYSTEM, log);
+            return ClientUtils.createChannelBuilder(config, MonotonicTime.INSTANCE, log);
         }
         // Login handlers may have settings of their own.
         Map<String, Object> values = config.originals();
@@ -149,7 +149,7 @@ public final class BoundedClients {
                         null,
                         null,
                         null,
-                        Time.SYSTEM,
+                        MonotonicTime.INSTANCE,
                         log,
                         null) {
                     @Override

@@ -24,7 +24,6 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
-import org.apache.kafka.common.utils.Time;
 
 /**
  * A connection to one node that sends one request at a time, on the calling thread. It is for requests that Java's
@@ -57,7 +56,7 @@ public final class KafkaConnection implements Closeable {
         AdminClientConfig config = new AdminClientConfig(own);
         this.client = BoundedClients.network(config, new ManualMetadataUpdater(List.of(node)), metrics, timeoutMs);
         try {
-            if (!NetworkClientUtils.awaitReady(client, node, Time.SYSTEM, timeoutMs)) {
+            if (!NetworkClientUtils.awaitReady(client, node, MonotonicTime.INSTANCE, timeoutMs)) {
                 throw new IOException(node.host() + ":" + node.port() + " does not respond");
             }
         } catch (IOException | KafkaException e) {
@@ -76,9 +75,9 @@ public final class KafkaConnection implements Closeable {
             throws IOException {
         awaitTurn();
         ClientRequest sent = client.newClientRequest(
-                node.idString(), builder(key, version, request), Time.SYSTEM.milliseconds(), true);
+                node.idString(), builder(key, version, request), MonotonicTime.INSTANCE.milliseconds(), true);
         try {
-            ClientResponse response = NetworkClientUtils.sendAndReceive(client, sent, Time.SYSTEM);
+            ClientResponse response = NetworkClientUtils.sendAndReceive(client, sent, MonotonicTime.INSTANCE);
             return answer.cast(response.responseBody().data());
         } catch (KafkaException e) {
             throw new IOException(e.getMessage(), e);
@@ -88,7 +87,7 @@ public final class KafkaConnection implements Closeable {
     /** Sends a request in the newest version that both sides know. It must be followed by {@link #receive}. */
     public void send(AbstractRequest.Builder<?> request) throws IOException {
         awaitTurn();
-        long nowMs = Time.SYSTEM.milliseconds();
+        long nowMs = MonotonicTime.INSTANCE.milliseconds();
         client.send(client.newClientRequest(node.idString(), request, nowMs, true), nowMs);
         poll(0);
     }
@@ -114,16 +113,16 @@ public final class KafkaConnection implements Closeable {
 
     /** Whether the node has asked for a pause because of a quota (KIP-219), for which the next request waits. */
     public boolean isThrottled() {
-        return client.throttleDelayMs(node, Time.SYSTEM.milliseconds()) > 0;
+        return client.throttleDelayMs(node, MonotonicTime.INSTANCE.milliseconds()) > 0;
     }
 
     /** Waits until a request can be sent without delay. */
     public void awaitTurn() throws IOException {
-        while (!client.isReady(node, Time.SYSTEM.milliseconds())) {
+        while (!client.isReady(node, MonotonicTime.INSTANCE.milliseconds())) {
             if (client.connectionFailed(node)) {
                 throw disconnected();
             }
-            poll(Math.clamp(client.throttleDelayMs(node, Time.SYSTEM.milliseconds()), 1, POLL_MS));
+            poll(Math.clamp(client.throttleDelayMs(node, MonotonicTime.INSTANCE.milliseconds()), 1, POLL_MS));
         }
     }
 
@@ -131,7 +130,7 @@ public final class KafkaConnection implements Closeable {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException("interrupted");
         }
-        responses.addAll(client.poll(waitMs, Time.SYSTEM.milliseconds()));
+        responses.addAll(client.poll(waitMs, MonotonicTime.INSTANCE.milliseconds()));
     }
 
     private IOException disconnected() {
