@@ -51,7 +51,7 @@ class ArchitectureTest {
                         | health          | backup kafka config client security.access text link.status link.report network
                         | find            | schema kafka client security.access security.login security.quota text (root)
                         |                 | schema.rules schema.format backup config
-                        | backup          | kafka storage config client security.access (root)
+                        | backup          | kafka storage config client security.access (root) clock
                         | delay           | topic kafka config client delay.header (root) delay.intake clock
                         | delay.intake    | schema kafka config delay.header text clock
                         | schema          | topic kafka mirror config security.access (root) schema.cache schema.rules
@@ -68,6 +68,7 @@ class ArchitectureTest {
                         |                 | security.access security.quota text (root)
                         | link.control    | kafka mirror link.source link.message client text link.report (root)
                         | link.fetch      | link.status topic kafka mirror compare link.source config client link.report (root)
+                        |                 | clock
                         | link.status     | kafka config client text link.report link.source
             topics      | topic           | kafka storage config client (root)
             connections | kafka           | config client telemetry security.access security.login security.quota text
@@ -197,6 +198,37 @@ class ArchitectureTest {
                         "the target is " + methods,
                         access -> access.getTarget().getFullName().matches("[^(]*" + methods + "\\(.*")));
     }
+
+    /** Classes that may read the system clock. Add none that deletes or expires data, or stamps it for another node. */
+    private static final String READ_SYSTEM_CLOCK = String.join(
+            "|",
+            // Derive the other times from it.
+            "ClusterClock|MonotonicTime",
+            // Must agree with TLS, which checks certificates by the system clock.
+            "Authority|Certificates|RenewedContext|EncryptedListeners",
+            // Run before the node reaches other nodes, or in commands.
+            "StoredMetadata|QuorumRecovery|NodeRecovery|AbsentNodes|Rejoin|ReplicaSalvage|FinalComparison",
+            // Name, show or compare local times.
+            "SetAsideStore|SetAsideCleaner|SetAsideRequests|DivisionStatus|LocalDivision|GuardedStore|StorageSetup|ValuesPage",
+            // Remove the tombstones of the view __consumer_offsets, and unfinished uploads, which are then repeated.
+            "GroupStore|DirectoryStore");
+
+    @ArchTest
+    static final ArchRule nodesUseTheClustersTime = noClasses()
+            .that()
+            .resideInAnyPackage("io.barnabas.metadata..", "io.barnabas.log..", "io.barnabas.net..")
+            .and()
+            .haveNameNotMatching(".*\\.(" + READ_SYSTEM_CLOCK + ")(\\$.*)?")
+            .should()
+            .accessTargetWhere(
+                    DescribedPredicate.describe(
+                            "the system clock is read",
+                            access -> access.getTarget()
+                                    .getFullName()
+                                    .matches(
+                                            "java.lang.System.currentTimeMillis.*|java.time.\\w+.(now|system|systemUTC|systemDefaultZone)\\(.*"
+                                                    + "|java.util.Date.<init>\\(\\)|.*.checkValidity\\(\\)|.*.utils.Time.SYSTEM")))
+            .because("a node's clock may be wrong; see docs/contribute/decisions/cluster-time.md");
 
     @ArchTest
     static final ArchRule netDoesNotKnowTheCli = noClasses()

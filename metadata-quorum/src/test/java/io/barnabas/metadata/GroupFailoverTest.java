@@ -62,6 +62,7 @@ class GroupFailoverTest {
     private final Map<Integer, NodeGroupCoordinator> coordinators = new HashMap<>();
     private volatile boolean isTrusted = true;
     private LocalQuorum quorum;
+    private volatile long jumpMs;
 
     @BeforeEach
     void start() throws Exception {
@@ -97,7 +98,8 @@ class GroupFailoverTest {
                                     new UUID(0, id),
                                     () -> SETTINGS,
                                     TransactionSettings.DEFAULT,
-                                    System::currentTimeMillis,
+                                    () -> System.currentTimeMillis() + jumpMs,
+                                    () -> true,
                                     () -> isTrusted,
                                     new StateBudget(Runtime.getRuntime().maxMemory(), faults.get(id)::image)),
                             (shard, epoch, ending) -> CompletableFuture.completedFuture(null)));
@@ -224,6 +226,19 @@ class GroupFailoverTest {
 
         isTrusted = false;
         assertThat(waiting).succeedsWithin(Duration.ofMinutes(1)).isInstanceOf(GroupResponse.Failed.class);
+    }
+
+    @Test
+    void aJumpOfTheTimeReloadsTheGroupsAndEndsNoSession() throws Exception {
+        String group = groupOf(3, "group");
+        GroupResponse.Joined member = join(group);
+        long epoch = image().coordinator(group).epoch();
+
+        jumpMs = Duration.ofHours(5).toMillis();
+
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> answer(heartbeat(group, member)) instanceof GroupResponse.Done
+                        && image().coordinator(group).epoch() > epoch);
     }
 
     private GroupResponse.Joined join(String group) throws Exception {

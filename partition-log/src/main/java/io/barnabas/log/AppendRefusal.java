@@ -10,7 +10,7 @@ public enum AppendRefusal {
     UNSUPPORTED_MAGIC,
     /** A batch that a client may not send: offsets that do not fit, a control batch, no records. */
     INVALID_BATCH,
-    /** Timestamps too far from the leader's clock, as the topic's settings say. */
+    /** Timestamps too far from the cluster's time, as the topic's settings say. */
     INVALID_TIMESTAMP,
     /** Larger than {@code max.message.bytes}. */
     TOO_LARGE,

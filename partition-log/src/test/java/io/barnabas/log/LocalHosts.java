@@ -67,6 +67,19 @@ final class LocalHosts implements AutoCloseable {
     /** Small, so that all tests with several producers have evictions. */
     private volatile long producerLimit = 2;
 
+    private volatile boolean isTimeKnown = true;
+    private final TimeOfDay time = new TimeOfDay() {
+        @Override
+        public long nowMs() {
+            return System.currentTimeMillis();
+        }
+
+        @Override
+        public long expiryMs() {
+            return isTimeKnown ? nowMs() : UNKNOWN;
+        }
+    };
+
     private final Map<Integer, ProducerMemory> producers = new ConcurrentHashMap<>();
 
     LocalHosts(Path directory, int count, FlushMode flushMode) throws IOException {
@@ -91,6 +104,10 @@ final class LocalHosts implements AutoCloseable {
         for (int id = 1; id <= count; id++) {
             start(id);
         }
+    }
+
+    void timeIsKnown(boolean isKnown) {
+        isTimeKnown = isKnown;
     }
 
     /** Whether only releases have run that keep recovery points. */
@@ -177,7 +194,8 @@ final class LocalHosts implements AutoCloseable {
                         () -> keyFilters,
                         () -> true,
                         () -> haveRecoveryPoints,
-                        () -> evictedProducers)));
+                        () -> evictedProducers),
+                time));
         running.put(id, host);
         return host;
     }

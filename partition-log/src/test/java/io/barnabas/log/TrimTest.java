@@ -147,6 +147,23 @@ class TrimTest {
     }
 
     @Test
+    void whileTheTimeIsUnknownOnlyTheSizeLimitApplies() throws Exception {
+        try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
+            hosts.timeIsKnown(false);
+            UUID group = hosts.create("t", ONE_BATCH_SEGMENTS);
+            PartitionReplica leader = hosts.leader(group);
+            append(leader, 0, 12);
+
+            hosts.configure(group, ONE_BATCH_SEGMENTS.with(new LogConfig.Retention(true, 1, 250)));
+            await().until(() -> leader.offsets().logStartOffset() > 0);
+            assertThat(leader.offsets().logStartOffset()).isLessThan(11);
+
+            hosts.timeIsKnown(true);
+            await().until(() -> leader.offsets().logStartOffset() == 12);
+        }
+    }
+
+    @Test
     void aSliceInFlightOutlivesTheTrim() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
             UUID group = hosts.create("t", ONE_BATCH_SEGMENTS);

@@ -134,6 +134,7 @@ final class BenchQuorum implements AutoCloseable {
                                 () -> GroupSettings.DEFAULT,
                                 TransactionSettings.DEFAULT,
                                 System::currentTimeMillis,
+ () -> true,
                                 () -> true,
                                 new StateBudget(Runtime.getRuntime().maxMemory(), nodes.get(id)::image)),
                         (shard, term, ending) -> CompletableFuture.completedFuture(null)));

@@ -16,7 +16,8 @@ import java.util.function.Supplier;
  *     given to another one
  * @param settings settings of the groups, which may change
  * @param transactions settings of the transactions
- * @param clockMs the time, in ms since 1970; must not jump
+ * @param clockMs the cluster's time, in ms since 1970; when it jumps, the shards are loaded again
+ * @param isTimeKnown whether that time can be compared with stored timestamps
  * @param trusted whether the metadata quorum has heard from this node within its session timeout; when it has not,
  *     another node may coordinate its groups already, and all requests are refused
  * @param budget limits new groups, members and transactional ids
@@ -27,5 +28,6 @@ public record GroupCoordinatorConfig(
         Supplier<GroupSettings> settings,
         TransactionSettings transactions,
         LongSupplier clockMs,
+        BooleanSupplier isTimeKnown,
         BooleanSupplier trusted,
         StateBudget budget) {}

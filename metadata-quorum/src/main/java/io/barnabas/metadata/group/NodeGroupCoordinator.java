@@ -57,6 +57,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private static final int MAX_REQUESTS_QUEUED = 50_000;
     private static final long TICK_MS = 20;
     private static final long RETRY_MS = 200;
+    private static final long MAX_CLOCK_ERROR_MS = 2_000;
 
     private final MetadataQuorum quorum;
     private final GroupRecords records;
@@ -80,6 +81,8 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private final Map<Integer, Long> renewing = new HashMap<>();
 
     private MetadataImage seen = MetadataImage.EMPTY;
+    private long clockOffsetMs;
+    private boolean isTimeKnown;
     private boolean proposing;
     private boolean askingForEpochs;
     /** The shard with which the next proposal begins, so that none waits for ever when a proposal has no room for all. */
@@ -91,6 +94,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         this.records = records;
         this.config = config;
         this.markers = markers;
+        this.clockOffsetMs = config.clockMs().getAsLong() - elapsedMs();
         this.budget = new ShardBudget(config.budget());
         this.producerIds = new ProducerIds(quorum, config.nodeId());
         thread.setRemoveOnCancelPolicy(true);
@@ -111,7 +115,31 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
 
     @Override
     public long nowMs() {
-        return config.clockMs().getAsLong();
+        return elapsedMs() + clockOffsetMs;
+    }
+
+    @Override
+    public boolean isTimeKnown() {
+        return isTimeKnown;
+    }
+
+    private static long elapsedMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /** Follows a jump of the cluster's time. The shards are then loaded again, since all their deadlines are wrong. */
+    private void followClock() {
+        isTimeKnown = config.isTimeKnown().getAsBoolean();
+        long beforeMs = nowMs();
+        long timeMs = config.clockMs().getAsLong();
+        // This thread may have been paused between the readings.
+        long jumpMs = timeMs - Math.clamp(timeMs, beforeMs, nowMs());
+        if (Math.abs(jumpMs) > MAX_CLOCK_ERROR_MS) {
+            LOG.info("the cluster's time has jumped by {} ms; reloading the groups", jumpMs);
+            clockOffsetMs += jumpMs;
+            isTimeKnown = false;
+            renew(Set.copyOf(shards.values()));
+        }
     }
 
     @Override
@@ -244,6 +272,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     }
 
     private void tick() {
+        followClock();
         if (!config.trusted().getAsBoolean()) {
             // This node may not learn that it has lost its shards, and their clients would wait for as long.
             renew(shards.values().stream().filter(Shard::hasRequests).collect(Collectors.toSet()));

@@ -169,6 +169,9 @@ final class Shard {
     interface Moment {
         long nowMs();
 
+        /** Whether {@link #nowMs} can be compared with the timestamps of other coordinators. */
+        boolean isTimeKnown();
+
         MetadataImage image();
 
         /** Runs a step on the coordinator's thread, unless the shard is lost by then. */
@@ -213,6 +216,8 @@ final class Shard {
         GroupMachine groups = machines.groups();
         TransactionMachine transactions = machines.transactions();
         long nowMs = moment.nowMs();
+        groups.setTimeKnown(moment.isTimeKnown());
+        transactions.setTimeKnown(moment.isTimeKnown());
         while (isDue(groups.nextTickMs(), nowMs)) {
             Step step = groups.tick(nowMs, moment.image());
             take(step);

@@ -278,6 +278,11 @@ class ShardBudgetTest implements Shard.Moment {
     }
 
     @Override
+    public boolean isTimeKnown() {
+        return true;
+    }
+
+    @Override
     public long nowMs() {
         return nowMs;
     }

@@ -62,6 +62,11 @@ class ShardTest {
     };
     private final Shard.Moment moment = new Shard.Moment() {
         @Override
+        public boolean isTimeKnown() {
+            return true;
+        }
+
+        @Override
         public long nowMs() {
             return 1_000;
         }

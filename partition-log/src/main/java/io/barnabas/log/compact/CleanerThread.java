@@ -2,6 +2,7 @@ package io.barnabas.log.compact;
 
 import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.rules.CleanPlan;
 import io.barnabas.log.segment.CorruptLogException;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +32,7 @@ public final class CleanerThread implements AutoCloseable {
 
     private final Supplier<CleanerConfig> config;
     private final Supplier<? extends Collection<? extends CleanableLog>> logs;
-    private final LongSupplier clockMs;
+    private final TimeOfDay time;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final LogCleaner cleaner;
     private final Map<String, Long> restUntilMs = new HashMap<>();
@@ -42,16 +42,16 @@ public final class CleanerThread implements AutoCloseable {
     /**
      * @param unpacking memory for decompressing batches
      * @param logs the logs that may be due, asked for before each pass; logs whose topics are not compacted may be among them
-     * @param clockMs the time of day
+     * @param time the cluster's time; nothing is cleaned while it is unknown
      */
     public CleanerThread(
             Supplier<CleanerConfig> config,
             DecompressionBudget unpacking,
             Supplier<? extends Collection<? extends CleanableLog>> logs,
-            LongSupplier clockMs) {
+            TimeOfDay time) {
         this.config = config;
         this.logs = logs;
-        this.clockMs = clockMs;
+        this.time = time;
         this.cleaner = new LogCleaner(
                 () -> config.get().dedupeBufferBytes(),
                 unpacking,
@@ -98,7 +98,10 @@ public final class CleanerThread implements AutoCloseable {
 
     /** Cleans each log that is due now once; returns whether there were any. */
     private boolean cleanDue() {
-        long now = clockMs.getAsLong();
+        long now = time.expiryMs();
+        if (now == TimeOfDay.UNKNOWN) {
+            return false;
+        }
         restUntilMs.values().removeIf(until -> until <= now);
         List<Due> due = new ArrayList<>();
         for (CleanableLog log : logs.get()) {
@@ -106,11 +109,11 @@ public final class CleanerThread implements AutoCloseable {
         }
         due.sort(Comparator.comparingDouble(Due::dirtyRatio).reversed());
         for (Due next : due) {
-            if (isStopped()) {
+            long begunMs = time.expiryMs();
+            if (isStopped() || begunMs == TimeOfDay.UNKNOWN) {
                 break;
             }
             // The log and its settings may have changed while others were cleaned.
-            long begunMs = clockMs.getAsLong();
             duePlan(next.log(), begunMs).ifPresent(plan -> clean(next.log(), plan, begunMs));
         }
         return !due.isEmpty();
@@ -151,7 +154,7 @@ public final class CleanerThread implements AutoCloseable {
     }
 
     private void cleaned(CleanableLog log, CleanPlan plan, LogCleaner.Report report, long startMs) {
-        long end = clockMs.getAsLong();
+        long end = time.nowMs();
         status = status.plus(report, end, end - startMs);
         LOG.info(
                 "{}: cleaned offsets {} to {} in {} passes and {} ms: kept {} of {} records and {} of {}"

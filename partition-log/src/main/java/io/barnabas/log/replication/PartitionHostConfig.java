@@ -5,6 +5,7 @@ import io.barnabas.log.FlushMode;
 import io.barnabas.log.LogFeatures;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.ScrubConfig;
+import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectoryConfig;
 import io.barnabas.log.index.IndexConfig;
@@ -40,6 +41,7 @@ import java.util.function.Function;
  * @param unpacking memory for decompressing records, for all purposes
  * @param producers the limit of producer state in the heap
  * @param features the formats that the cluster's feature level permits
+ * @param time the cluster's time
  */
 public record PartitionHostConfig(
         int nodeId,
@@ -59,4 +61,5 @@ public record PartitionHostConfig(
         LogDirectories.Listener listener,
         MemoryShare unpacking,
         ProducerMemory producers,
-        LogFeatures features) {}
+        LogFeatures features,
+        TimeOfDay time) {}

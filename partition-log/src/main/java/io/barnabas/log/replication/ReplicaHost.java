@@ -113,7 +113,7 @@ public final class ReplicaHost implements PartitionHost {
                 disks,
                 new ReadThreads(),
                 blocking,
-                System::currentTimeMillis,
+                config.time()::nowMs,
                 lanes,
                 copier,
                 IoThrottle.of(() -> dynamic.catchUpBytesPerSecond()),
@@ -133,7 +133,8 @@ public final class ReplicaHost implements PartitionHost {
                         directories::status,
                         () -> dynamic.cleaner(),
                         unpacking,
-                        config.retentionCheckMs()),
+                        config.retentionCheckMs(),
+                        config.time()),
                 config.features().keyFilters(),
                 metrics);
         this.opener = new ReplicaOpener(config, () -> dynamic, environment, replicas, specs, forUpkeep);
@@ -148,7 +149,8 @@ public final class ReplicaHost implements PartitionHost {
                         () -> dynamic.cleaner(),
                         config.scrub(),
                         config.indexConfig().rebuildBytesPerSecond()),
-                unpacking);
+                unpacking,
+                config.time());
         this.space =
                 new SpaceMonitor(directories, replicas, neighbours, () -> dynamic.diskReserveBytes(), this::relieve);
     }

@@ -214,7 +214,7 @@ final class ReplicaOpener {
                                 config.producers(),
                                 producerThreads.computeIfAbsent(
                                         environment.disks().of(id), _ -> ProducerThreads.onDemand()),
-                                () -> dynamic.get().producerIdleMs()),
+                                () -> config.time().isKnown() ? dynamic.get().producerIdleMs() : Long.MAX_VALUE),
                         config.features(),
                         environment.disks().of(id),
                         environment.clockMs(),

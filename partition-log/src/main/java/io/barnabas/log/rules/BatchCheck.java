@@ -48,7 +48,7 @@ public sealed interface BatchCheck {
         UNSUPPORTED_MAGIC,
         /** The batch is whole, but not one that a client may send. */
         INVALID,
-        /** Timestamps too far from the leader's clock. */
+        /** Timestamps too far from the cluster's time. */
         INVALID_TIMESTAMP,
         /** The batch has more bytes than the topic takes. */
         TOO_LARGE

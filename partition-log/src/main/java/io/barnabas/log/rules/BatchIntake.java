@@ -23,7 +23,7 @@ public final class BatchIntake {
      * Checks one batch of a client, however long that takes.
      *
      * @param batch big-endian; from position to limit exactly one batch; neither moves, and no byte is changed
-     * @param nowMs the leader's clock, in epoch milliseconds
+     * @param nowMs the cluster's time, in epoch milliseconds
      */
     public static BatchCheck take(ByteBuffer batch, LogConfig config, long nowMs) {
         return switch (BatchRules.check(batch, config.maxMessageBytes())) {

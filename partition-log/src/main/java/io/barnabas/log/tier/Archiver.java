@@ -52,7 +52,7 @@ final class Archiver {
     private final CompactionFailures compactionFailures = new CompactionFailures();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final ReentrantLock stepping = new ReentrantLock();
-    private volatile long retryAtMs;
+    private volatile long retryAtMs = Long.MIN_VALUE;
     private volatile long backoffMs = FIRST_BACKOFF_MS;
     private volatile long retainedMs;
     private volatile long caughtUpMs;
@@ -70,7 +70,7 @@ final class Archiver {
         this.uploader = new SegmentUploader(stored, epoch, node, local::hasKeyFilters);
         this.tail = new LogUploader(local, writer, uploader, node);
         this.checks = new ObjectChecks(stored);
-        this.sweeper = new Sweeper(stored, local, writer, uploader, checks);
+        this.sweeper = new Sweeper(stored, local, writer, uploader, checks, node::expiryMs);
         this.localRetention = new LocalRetention(stored, local, checks, replicated);
         this.repair = new LogRepair(local, sweeper, tail, writer, localRetention, replicated);
         this.caughtUpMs = node.nowMs();
@@ -111,7 +111,7 @@ final class Archiver {
     void tick(RemoteStorageConfig config) throws IOException {
         long nowMs = node.nowMs();
         if (needsRepair()) {
-            schedule(node.uploads(), () -> repair.run(config, nowMs));
+            schedule(node.uploads(), () -> repair.run(config));
             return;
         }
         Offsets offsets = local.offsets();
@@ -137,7 +137,7 @@ final class Archiver {
                         && tail.localHole(written.get()).isPresent()
                 || localRetention.isDue(written.get(), nowMs)
                 || checks.hasQueued()
-                || nowMs - retainedMs >= node.retentionCheckMs()
+                || TieredStorage.hasPassed(node.retentionCheckMs(), retainedMs, nowMs)
                 || sweeper.isDue(written.get(), config, nowMs)) {
             schedule(node.uploads(), () -> step(config));
         }
@@ -195,7 +195,7 @@ final class Archiver {
     }
 
     private void schedule(Executor threads, Work work) {
-        if (node.nowMs() >= retryAtMs && isScheduled.compareAndSet(false, true)) {
+        if (TieredStorage.elapsedMs() >= retryAtMs && isScheduled.compareAndSet(false, true)) {
             threads.execute(() -> {
                 try {
                     if (isLeader()) {
@@ -228,7 +228,7 @@ final class Archiver {
     void failed(Exception e) {
         noteFailure(e);
         long pauseMs = Math.min(backoffMs, node.maxBackoffMs());
-        retryAtMs = node.nowMs() + ThreadLocalRandom.current().nextLong(pauseMs / 2, pauseMs);
+        retryAtMs = TieredStorage.elapsedMs() + ThreadLocalRandom.current().nextLong(pauseMs / 2, pauseMs);
         backoffMs = 2 * pauseMs;
     }
 
@@ -352,13 +352,14 @@ final class Archiver {
 
     private void retain(RemoteStorageConfig config, long nowMs) throws IOException {
         // Local segments that leave the whole log need no check of their objects.
-        if (nowMs - retainedMs >= node.retentionCheckMs() || localRetention.isDue(writer.claimed(), nowMs)) {
-            deleteExpired(writer.claimed(), config, nowMs);
+        if (TieredStorage.hasPassed(node.retentionCheckMs(), retainedMs, nowMs)
+                || localRetention.isDue(writer.claimed(), nowMs)) {
+            deleteExpired(writer.claimed(), config);
             retainedMs = nowMs;
         }
     }
 
-    private void deleteExpired(Manifest manifest, RemoteStorageConfig config, long nowMs) throws IOException {
+    private void deleteExpired(Manifest manifest, RemoteStorageConfig config) throws IOException {
         LogConfig settings = local.config();
         LogConfig.Retention retention = settings.retention();
         if (!retention.enabled() || settings.holdsDeletions()) {
@@ -369,7 +370,7 @@ final class Archiver {
                 manifest,
                 tail.pending(manifest.endOffset()),
                 local.offsets().highWatermark(),
-                nowMs);
+                node.expiryMs());
         if (start > manifest.startOffset()) {
             LOG.info(
                     "{}: retention moves the log start from offset {} to {}",

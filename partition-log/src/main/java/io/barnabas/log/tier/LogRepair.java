@@ -24,9 +24,9 @@ record LogRepair(
         ReplicatedStart replicated) {
     private static final Logger LOG = LoggerFactory.getLogger(LogRepair.class);
 
-    void run(RemoteStorageConfig config, long nowMs) throws IOException {
+    void run(RemoteStorageConfig config) throws IOException {
         for (boolean isComplete = false; !isComplete; ) {
-            isComplete = sweeper.compare(config, nowMs).isComplete();
+            isComplete = sweeper.compare(config).isComplete();
         }
         // Where the store has lost objects, the local records are the best that is left.
         for (boolean hasHole = true; hasHole; ) {

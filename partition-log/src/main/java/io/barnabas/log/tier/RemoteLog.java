@@ -413,7 +413,7 @@ public final class RemoteLog {
 
     private boolean isPollDue(RemoteStorageConfig config) {
         long pauseMs = local.offsets().highWatermark() == polledOffset ? pollPauseMs : 0;
-        return node.nowMs() - polledMs >= Math.max(pauseMs, config.uploadIntervalMs());
+        return TieredStorage.hasPassed(Math.max(pauseMs, config.uploadIntervalMs()), polledMs, node.nowMs());
     }
 
     /** Whether the local log is due for a compaction that reaches beyond that of the remote segments, as far as it is known. */

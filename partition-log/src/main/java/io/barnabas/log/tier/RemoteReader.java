@@ -79,7 +79,7 @@ final class RemoteReader {
 
     /** Why a download has failed of late; empty when none has. */
     Optional<String> failure() {
-        return node.nowMs() - failedMs < FAILURE_SHOWN_MS ? failure : Optional.empty();
+        return TieredStorage.hasPassed(FAILURE_SHOWN_MS, failedMs, node.nowMs()) ? Optional.empty() : failure;
     }
 
     /** Finds the chunk with the batch that holds or follows an offset. */

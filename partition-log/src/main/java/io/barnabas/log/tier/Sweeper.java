@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,7 @@ final class Sweeper {
     private final ManifestWriter writer;
     private final SegmentUploader uploader;
     private final ObjectChecks checks;
+    private final LongSupplier expiryMs;
     private Set<SegmentName> condemned = Set.of();
     private long condemnedMs;
     private volatile long sweptMs;
@@ -51,7 +53,9 @@ final class Sweeper {
             LocalLog local,
             ManifestWriter writer,
             SegmentUploader uploader,
-            ObjectChecks checks) {
+            ObjectChecks checks,
+            LongSupplier expiryMs) {
+        this.expiryMs = expiryMs;
         this.stored = stored;
         this.local = local;
         this.writer = writer;
@@ -64,8 +68,8 @@ final class Sweeper {
     }
 
     /** Returns the time before which records must have left the log to leave the backup too. */
-    private long expiredMs(RemoteStorageConfig config, long nowMs) {
-        return local.config().holdsDeletions() ? Long.MIN_VALUE : nowMs - config.keepExpiredMs();
+    private long expiredMs(RemoteStorageConfig config) {
+        return local.config().holdsDeletions() ? Long.MIN_VALUE : expiryMs.getAsLong() - config.keepExpiredMs();
     }
 
     /** Whether a sweep is due: at once for a new leader or new damage, soon while something is wrong, and rarely when nothing changes. */
@@ -73,7 +77,7 @@ final class Sweeper {
         if (checks.hasNewDamage() || writer.losses() != sweptLosses) {
             return true;
         }
-        boolean hasChanged = manifest.hasExpired(expiredMs(config, nowMs))
+        boolean hasChanged = manifest.hasExpired(expiredMs(config))
                 || isUnfinished
                 || manifest.stamp().revision() != sweptRevision;
         long pauseMs = hasChanged ? graceMs(config) : routineMs(config);
@@ -85,7 +89,7 @@ final class Sweeper {
         if (checks.hasFailedRead()) {
             pauseMs = Math.min(pauseMs, Math.min(config.uploadIntervalMs(), AFTER_FAILED_READ_MS));
         }
-        return nowMs - sweptMs >= pauseMs;
+        return TieredStorage.hasPassed(pauseMs, sweptMs, nowMs);
     }
 
     /** The pause for an idle partition: a day, or the time for which the backup keeps records if that is shorter. */
@@ -103,7 +107,7 @@ final class Sweeper {
     void sweep(RemoteStorageConfig config, long nowMs) {
         String doing = "the objects cannot be compared with the manifest: ";
         try {
-            Compared compared = compare(config, nowMs);
+            Compared compared = compare(config);
             doing = "old objects cannot be removed: ";
             removeGarbage(compared, config, nowMs);
             failure = Optional.empty();
@@ -126,7 +130,7 @@ final class Sweeper {
     record Compared(Manifest manifest, Set<SegmentName> objects, Set<SegmentName> uploading, boolean isComplete) {}
 
     /** Makes the manifest list the objects that are there, and deletes nothing. */
-    Compared compare(RemoteStorageConfig config, long nowMs) throws IOException {
+    Compared compare(RemoteStorageConfig config) throws IOException {
         checks.sweepBegins();
         sweptLosses = writer.losses();
         Manifest before = writer.verified();
@@ -139,7 +143,7 @@ final class Sweeper {
         Manifest reduced = withoutLost(before, missing, usable);
         List<StoredPartition.Indexed> found = fillings(reduced, usable, sizes);
         boolean isRepaired = !reduced.equals(before) || !found.isEmpty();
-        long expiredMs = expiredMs(config, nowMs);
+        long expiredMs = expiredMs(config);
         // The write proves that no later leader has taken over, and settles earlier writes whose outcome was unknown.
         Manifest after = isRepaired || !condemned.isEmpty() || before.hasExpired(expiredMs)
                 ? writer.update(manifest ->
@@ -221,7 +225,7 @@ final class Sweeper {
         Manifest manifest = compared.manifest();
         Set<SegmentName> garbage = new HashSet<>(SweepRule.garbage(manifest, compared.objects()));
         garbage.removeAll(compared.uploading());
-        if (!local.config().holdsDeletions() && nowMs - condemnedMs >= graceMs(config)) {
+        if (!local.config().holdsDeletions() && expiryMs.getAsLong() - condemnedMs >= graceMs(config)) {
             List<SegmentName> due = garbage.stream()
                     .filter(condemned::contains)
                     .filter(name -> SweepRule.replacements(manifest, name).stream()

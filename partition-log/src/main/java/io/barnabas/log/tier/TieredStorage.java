@@ -4,6 +4,7 @@ import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.RemoteStorageConfig;
 import io.barnabas.log.ThreadPools;
+import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.compact.CleanerThread;
 import io.barnabas.log.compact.IoThrottle;
 import io.barnabas.log.directory.LogDirectoryStatus;
@@ -40,14 +41,15 @@ public final class TieredStorage implements AutoCloseable {
     private final Supplier<List<LogDirectoryStatus>> directories;
     private final DecompressionBudget unpacking;
     private final long retentionCheckMs;
+    private final TimeOfDay time;
     private final ExecutorService uploads = pool("remote-upload", UPLOAD_THREADS);
     private final ExecutorService downloads = pool("remote-download", DOWNLOAD_THREADS);
     private final DownloadCache<RemoteIndex> indexes =
-            new DownloadCache<>(downloads, () -> INDEX_CACHE_BYTES, this::nowMs, index -> {});
+            new DownloadCache<>(downloads, () -> INDEX_CACHE_BYTES, TieredStorage::elapsedMs, index -> {});
     private final DownloadCache<byte[]> shards =
-            new DownloadCache<>(downloads, () -> SHARD_CACHE_BYTES, this::nowMs, shard -> {});
+            new DownloadCache<>(downloads, () -> SHARD_CACHE_BYTES, TieredStorage::elapsedMs, shard -> {});
     private final DownloadCache<ScratchSegment> chunks =
-            new DownloadCache<>(downloads, this::cacheLimit, this::nowMs, TieredStorage::discard);
+            new DownloadCache<>(downloads, this::cacheLimit, TieredStorage::elapsedMs, TieredStorage::discard);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("remote-tick").factory());
     private final IoThrottle uploading = IoThrottle.of(
@@ -69,7 +71,9 @@ public final class TieredStorage implements AutoCloseable {
             Supplier<List<LogDirectoryStatus>> directories,
             Supplier<CleanerConfig> cleaning,
             DecompressionBudget unpacking,
-            long retentionCheckMs) {
+            long retentionCheckMs,
+            TimeOfDay time) {
+        this.time = time;
         this.config = config;
         this.logs = worklists.get();
         Supplier<List<RemoteLog>> toClean = worklists.get();
@@ -83,7 +87,7 @@ public final class TieredStorage implements AutoCloseable {
                 () -> toClean.get().stream()
                         .flatMap(log -> log.cleanable().stream())
                         .toList(),
-                this::nowMs);
+                time);
     }
 
     private static ExecutorService pool(String name, int threads) {
@@ -143,7 +147,21 @@ public final class TieredStorage implements AutoCloseable {
     }
 
     long nowMs() {
-        return System.currentTimeMillis();
+        return time.nowMs();
+    }
+
+    long expiryMs() {
+        return time.expiryMs();
+    }
+
+    /** Reads the monotonic clock. */
+    static long elapsedMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /** Whether a pause is over that began at a time of {@link #nowMs}. A correction of that time ends it. */
+    static boolean hasPassed(long pauseMs, long sinceMs, long nowMs) {
+        return Math.abs(nowMs - sinceMs) >= pauseMs;
     }
 
     DecompressionBudget unpacking() {

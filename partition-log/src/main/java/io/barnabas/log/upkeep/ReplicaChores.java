@@ -5,6 +5,7 @@ import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.PartitionReplica.Offsets;
 import io.barnabas.log.ScrubConfig;
+import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.compact.CleanerStatus;
 import io.barnabas.log.compact.CleanerThread;
@@ -39,6 +40,7 @@ public final class ReplicaChores implements AutoCloseable {
 
     private final Worklists<? extends KeptReplica> worklists;
     private final Pace pace;
+    private final TimeOfDay time;
     private final CleanerThread cleaner;
     private final IndexRebuild indexRebuild;
     private final Scrubber scrubber;
@@ -67,14 +69,15 @@ public final class ReplicaChores implements AutoCloseable {
             long indexBytesPerSecond) {}
 
     /** @param worklists supply the replicas for each kind of work */
-    public ReplicaChores(Worklists<? extends KeptReplica> worklists, Pace pace, DecompressionBudget unpacking) {
+    public ReplicaChores(
+            Worklists<? extends KeptReplica> worklists, Pace pace, DecompressionBudget unpacking, TimeOfDay time) {
+        this.time = time;
         this.worklists = worklists;
         this.pace = pace;
         Supplier<? extends List<? extends KeptReplica>> toClean = worklists.newList();
-        this.cleaner =
-                new CleanerThread(pace.cleaner(), unpacking, () -> cleanable(toClean.get()), System::currentTimeMillis);
+        this.cleaner = new CleanerThread(pace.cleaner(), unpacking, () -> cleanable(toClean.get()), time);
         this.indexRebuild = new IndexRebuild(worklists.newList(), pace.indexBytesPerSecond());
-        this.scrubber = new Scrubber(worklists.newList(), pace.scrub());
+        this.scrubber = new Scrubber(worklists.newList(), pace.scrub(), time::nowMs);
         this.filters = new FilterBuilding(worklists.newList());
         this.toRetain = worklists.newList();
     }
@@ -151,10 +154,7 @@ public final class ReplicaChores implements AutoCloseable {
             Offsets offsets = replica.offsets();
             long start = new RetentionRule(retention.ms(), retention.bytes())
                     .startAfter(
-                            segments.get().facts(),
-                            offsets.logStartOffset(),
-                            offsets.highWatermark(),
-                            System.currentTimeMillis());
+                            segments.get().facts(), offsets.logStartOffset(), offsets.highWatermark(), time.expiryMs());
             if (start > offsets.logStartOffset()) {
                 LOG.info(
                         "{}: retention moves the log start from offset {} to {}",

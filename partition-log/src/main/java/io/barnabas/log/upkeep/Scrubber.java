@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,11 +28,13 @@ final class Scrubber implements AutoCloseable {
 
     private final Supplier<? extends Collection<? extends KeptReplica>> replicas;
     private final ScrubConfig config;
+    private final LongSupplier clockMs;
     private final ScrubSchedule schedule;
     private final IoThrottle throttle;
     private final CountDownLatch closing = new CountDownLatch(1);
 
-    Scrubber(Supplier<? extends Collection<? extends KeptReplica>> replicas, ScrubConfig config) {
+    Scrubber(Supplier<? extends Collection<? extends KeptReplica>> replicas, ScrubConfig config, LongSupplier clockMs) {
+        this.clockMs = clockMs;
         this.replicas = replicas;
         this.config = config;
         this.schedule = new ScrubSchedule(config.intervalMs());
@@ -55,7 +58,7 @@ final class Scrubber implements AutoCloseable {
                     .filter(replica -> replica.scrub().hasRecords())
                     .map(replica -> new Candidate<>(replica, replica.scrub().scrubbedAtMs()))
                     .toList();
-            long now = System.currentTimeMillis();
+            long now = clockMs.getAsLong();
             for (KeptReplica replica : schedule.due(candidates, now)) {
                 scrub(replica);
                 if (waits(TimeUnit.MILLISECONDS.toNanos(SHORTEST_WAIT_MS))) {

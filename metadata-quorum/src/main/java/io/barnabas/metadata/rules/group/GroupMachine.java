@@ -111,6 +111,11 @@ public final class GroupMachine {
         }
     }
 
+    /** Offsets do not expire while the time is unknown. */
+    public void setTimeKnown(boolean isKnown) {
+        expiry.setTimeKnown(isKnown);
+    }
+
     /** Handles what is due: sessions and rebalances that time out, offsets that expire. */
     public Step tick(long nowMs, MetadataImage image) {
         Turn turn = Turn.at(nowMs, image);

@@ -38,6 +38,7 @@ final class OffsetExpiry {
 
     private final Groups groups;
     private final Map<String, Long> committedMs = new HashMap<>();
+    private boolean isTimeKnown = true;
     private OptionalLong nextCheckMs = OptionalLong.empty();
     /** The last group that the current check has visited; empty between checks. */
     private Optional<String> visited = Optional.empty();
@@ -48,6 +49,10 @@ final class OffsetExpiry {
 
     void loaded(long nowMs) {
         nextCheckMs = OptionalLong.of(nowMs + groups.settings().offsets().checkIntervalMs());
+    }
+
+    void setTimeKnown(boolean isKnown) {
+        isTimeKnown = isKnown;
     }
 
     OptionalLong nextCheckMs() {
@@ -122,7 +127,7 @@ final class OffsetExpiry {
             }
         }
         long retentionMs = groups.settings().offsets().retentionMs();
-        return turn.nowMs() >= offset.expiresMs().orElse(unusedSinceMs + retentionMs);
+        return isTimeKnown && turn.nowMs() >= offset.expiresMs().orElse(unusedSinceMs + retentionMs);
     }
 
     /**

@@ -52,6 +52,8 @@ public final class TransactionMachine {
 
     private long footprint;
     private long contentBytes;
+    private long loadedMs;
+    private boolean isTimeKnown = true;
 
     private record Deadline(long atMs, Transaction transaction) {}
 
@@ -95,12 +97,13 @@ public final class TransactionMachine {
      * have them.
      */
     public TransactionStep loaded(long nowMs) {
+        loadedMs = nowMs;
         TransactionStep.Builder out = new TransactionStep.Builder(nowMs);
         for (Transaction transaction : byId.values()) {
             if (transaction.phase().isEnding()) {
                 out.end(transaction.ending());
             }
-            watch(transaction);
+            watch(transaction, out.nowMs());
             footprint += footprint(transaction.id());
             contentBytes += transaction.contentBytes();
         }
@@ -200,7 +203,7 @@ public final class TransactionMachine {
 
     private void await(TransactionRequest request, Transaction transaction, long ticket, TransactionStep.Builder out) {
         transaction.waiting().add(new Transaction.Waiting(request, ticket, out.nowMs()));
-        watch(transaction);
+        watch(transaction, out.nowMs());
     }
 
     // Producers that begin or take over.
@@ -493,10 +496,15 @@ public final class TransactionMachine {
         transaction.become(next);
         contentBytes += transaction.contentBytes();
         out.write(next);
-        watch(transaction);
+        watch(transaction, out.nowMs());
     }
 
     // Timeouts.
+
+    /** While the time is unknown, stored timestamps prove no age, so timeouts count from the loading at the earliest. */
+    public void setTimeKnown(boolean isKnown) {
+        isTimeKnown = isKnown;
+    }
 
     /**
      * Handles what is due: aborts transactions that take too long, refuses requests that waited too long, forgets
@@ -506,10 +514,14 @@ public final class TransactionMachine {
         TransactionStep.Builder out = new TransactionStep.Builder(nowMs);
         while (!byTime.isEmpty() && byTime.first().atMs() <= nowMs) {
             Transaction transaction = byTime.first().transaction();
-            if (transaction.phase() == TransactionPhase.ONGOING) {
-                abortFromOutside(transaction, out);
-            } else if (transaction.phase().isEnding()) {
+            boolean isOngoing = transaction.phase() == TransactionPhase.ONGOING;
+            long certainMs = loadedMs + (isOngoing ? transaction.state().timeoutMs() : settings.idExpirationMs());
+            if (transaction.phase().isEnding()) {
                 refuseLate(transaction, out);
+            } else if (!isTimeKnown && nowMs < certainMs) {
+                setDeadline(transaction, certainMs);
+            } else if (isOngoing) {
+                abortFromOutside(transaction, out);
             } else {
                 byId.remove(transaction.id());
                 footprint -= footprint(transaction.id());
@@ -528,7 +540,7 @@ public final class TransactionMachine {
                     GroupError.CONCURRENT_TRANSACTIONS,
                     "partitions of the last transaction of '" + transaction.id() + "' have no leader to end it");
         }
-        watch(transaction);
+        watch(transaction, out.nowMs());
     }
 
     /** The time at which {@link #tick} has something to do next, in the clock of its argument. */
@@ -539,20 +551,25 @@ public final class TransactionMachine {
     }
 
     /** Sets the time at which a transaction has to be checked again. */
-    private void watch(Transaction transaction) {
-        Deadline before = deadlines.remove(transaction.id());
-        if (before != null) {
-            byTime.remove(before);
-        }
+    private void watch(Transaction transaction, long nowMs) {
         State state = transaction.state();
         long atMs = switch (state.phase()) {
-            case ONGOING -> state.startedMs() + state.timeoutMs();
+            // The clock of an earlier coordinator may have been ahead.
+            case ONGOING -> Math.min(state.startedMs(), nowMs) + state.timeoutMs();
             case PREPARE_COMMIT, PREPARE_ABORT ->
                 transaction.waiting().isEmpty()
                         ? Long.MAX_VALUE
                         : transaction.waiting().getFirst().sinceMs() + TIMEOUT_MS;
             case EMPTY, COMPLETE_COMMIT, COMPLETE_ABORT -> state.changedMs() + settings.idExpirationMs();
         };
+        setDeadline(transaction, atMs);
+    }
+
+    private void setDeadline(Transaction transaction, long atMs) {
+        Deadline before = deadlines.remove(transaction.id());
+        if (before != null) {
+            byTime.remove(before);
+        }
         if (atMs != Long.MAX_VALUE) {
             Deadline next = new Deadline(atMs, transaction);
             deadlines.put(transaction.id(), next);

@@ -510,6 +510,18 @@ class OffsetRulesTest {
     }
 
     @Test
+    void offsetsDoNotExpireWhileTheTimeIsUnknown() {
+        commit(at("t", 0, 7, ""));
+        shard.machine().setTimeKnown(false);
+        shard.pass(2 * OFFSETS.retentionMs());
+        assertThat(offsets()).containsExactly(7L);
+
+        shard.machine().setTimeKnown(true);
+        shard.pass(2 * OFFSETS.checkIntervalMs());
+        assertThat(offsets()).isEmpty();
+    }
+
+    @Test
     void aGroupOfTheStandbyLosesItsOffsetsOnAMirrorTopicAsUsual() {
         shard.image(shard.image().withLink(link()));
         commit(at("t", 0, 7, ""));

@@ -269,6 +269,37 @@ class TransactionMachineTest {
     }
 
     @Test
+    void whileTheTimeIsUnknownAgesCountFromTheLoading() {
+        begin("idle");
+        add("t", begin("t"), ONE);
+        reloadAt(nowMs + 50_000_000);
+        machine.setTimeKnown(false);
+
+        pass(999);
+        assertThat(endings).isEmpty();
+        pass(1);
+        assertThat(endings).hasSize(1);
+        assertThat(machine.list()).hasSize(2);
+    }
+
+    @Test
+    void aTransactionThatBeganInTheFutureStillTimesOut() {
+        nowMs += 50_000_000;
+        add("t", begin("t"), ONE);
+        reloadAt(1_000);
+
+        pass(1_000);
+        assertThat(endings).hasSize(1);
+    }
+
+    private void reloadAt(long timeMs) {
+        nowMs = timeMs;
+        machine = empty();
+        replayed().forEach(machine::replay);
+        take(machine.loaded(nowMs));
+    }
+
+    @Test
     void timeoutsHaveALimit() {
         for (int timeoutMs : new int[] {-1, 0, 60_001}) {
             assertError(

@@ -83,7 +83,7 @@ final class BackupWriter {
     static Encoded capture(Broker broker, long term) throws IOException {
         MetadataQuorum quorum = broker.quorum();
         for (int attempt = 1; ; attempt++) {
-            long timeMs = System.currentTimeMillis();
+            long timeMs = broker.nowMs();
             BackupWriter writer = new BackupWriter(quorum.image(), quorum.groupRecords());
             Encoded backup = writer.encode(term, timeMs, new PartitionEnds(broker));
             if (attempt == MAX_ATTEMPTS

@@ -70,7 +70,7 @@ public final class MetadataBackups implements AutoCloseable {
         Tenure(long term, ObjectStore objects) {
             this.term = term;
             this.objects = objects;
-            this.sweeper = new BackupSweeper(objects, () -> barrier(this), System::currentTimeMillis);
+            this.sweeper = new BackupSweeper(objects, () -> barrier(this), broker::nowMs);
         }
     }
 
@@ -190,7 +190,7 @@ public final class MetadataBackups implements AutoCloseable {
     }
 
     private void sweepIfDue() {
-        current().ifPresent(now -> {
+        current().filter(_ -> broker.clock().isKnown()).ifPresent(now -> {
             long intervalMs = DynamicKeys.STORAGE_BACKUP_INTERVAL_MS.in(NodeOverrides.ofAll(quorum.image()));
             long pauseMs = now.sweepFailure.isPresent()
                     ? Math.min(intervalMs, RETRY_MS)

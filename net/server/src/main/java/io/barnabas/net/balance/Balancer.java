@@ -97,7 +97,7 @@ public final class Balancer implements AutoCloseable {
                 image,
                 SettingsInForce.of(broker),
                 image.balance().isRequested(),
-                System.currentTimeMillis(),
+                broker.nowMs(),
                 loads,
                 nodeWatch.awayMs(quorumClockMs),
                 nodeWatch.stableMs(quorumClockMs));

@@ -1,4 +1,4 @@
-/** The time of day on which the nodes agree, by which scheduled records are due. */
+/** The time of day on which the nodes agree; see docs/contribute/decisions/cluster-time.md. */
 @NullMarked
 package io.barnabas.net.clock;
 

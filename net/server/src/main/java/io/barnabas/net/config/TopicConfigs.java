@@ -137,7 +137,7 @@ public final class TopicConfigs {
             oneOf("CreateTime", "LogAppendTime"),
             "CreateTime",
             """
-            Source of record timestamps: the producer (CreateTime), or the leader's clock at the time of the append
+            Source of record timestamps: the producer (CreateTime), or the cluster's time at the time of the append
             (LogAppendTime).""");
     private static final Setting<Long> TIMESTAMP_BEFORE_MAX_MS = both(
             "message.timestamp.before.max.ms",
@@ -145,10 +145,10 @@ public final class TopicConfigs {
             longInteger(0),
             Long.MAX_VALUE,
             """
-            Maximum time by which a producer's timestamp can be behind the leader's clock.""");
+            Maximum time by which a producer's timestamp can be behind the cluster's time.""");
     private static final Setting<Long> TIMESTAMP_AFTER_MAX_MS = both(
             "message.timestamp.after.max.ms", "log.message.timestamp.after.max.ms", longInteger(0), 3_600_000, """
-            Maximum time by which a producer's timestamp can be ahead of the leader's clock.""");
+            Maximum time by which a producer's timestamp can be ahead of the cluster's time.""");
 
     private static final Setting<String> COMPRESSION_TYPE = both(
             "compression.type",

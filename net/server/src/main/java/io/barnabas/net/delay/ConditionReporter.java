@@ -86,11 +86,8 @@ final class ConditionReporter {
     }
 
     private String obstacle(ScheduleLog log, ClusterTime time) {
-        if (!broker.clock().isKnown()) {
-            return "the leader has not yet compared its clock with a majority of the nodes";
-        }
-        if (time.isDisputed()) {
-            return time.dispute();
+        if (!time.isCompared() || time.isDisputed()) {
+            return time.description();
         }
         if (!logError.isEmpty()) {
             return logError;

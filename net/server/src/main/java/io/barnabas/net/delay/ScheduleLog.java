@@ -91,7 +91,7 @@ final class ScheduleLog {
     /** Appends notes as one batch, in this term or not at all. */
     CompletableFuture<AppendOutcome> append(List<Note> notes) {
         Header[] headers = {new RecordHeader(Note.HEADER, null)};
-        long nowMs = System.currentTimeMillis();
+        long nowMs = clock.nowMs();
         SimpleRecord[] records = notes.stream()
                 .map(note -> new SimpleRecord(nowMs, null, note.encode(), headers))
                 .toArray(SimpleRecord[]::new);

@@ -212,7 +212,7 @@ final class Scheduler {
 
     private void catchUp(ScheduleLog log, Schedule schedule) throws InterruptedException {
         for (long end = term.replica().offsets().logEndOffset();
-                log.position() < end || !shared.broker().clock().isKnown(); ) {
+                log.position() < end || !shared.broker().clock().now().isCompared(); ) {
             pause(read(log) ? 0 : RETRY_MS);
             reporter.publish(log, schedule);
         }

@@ -93,12 +93,10 @@ public final class Schedulers implements AutoCloseable {
     }
 
     private void supervise() {
-        ClockPoll clocks = new ClockPoll(broker);
         UnopenedSchedules unopened = new UnopenedSchedules(broker);
         try (RocksStore.Memory memory = new RocksStore.Memory()) {
             Scheduler.Shared shared = new Scheduler.Shared(broker, producerIds, directory, memory);
             while (goesOn()) {
-                clocks.run();
                 scheduleTopics(broker.quorum().image())
                         .filter(topic -> !isClosed && !running.containsKey(topic.id()))
                         .flatMap(topic -> Term.of(broker, topic.id()).stream())
@@ -135,7 +133,6 @@ public final class Schedulers implements AutoCloseable {
             if (running.isEmpty()
                     && (isClosed
                             || scheduleTopics(broker.quorum().image()).findAny().isEmpty())) {
-                broker.clock().suspend();
                 supervisor = null;
             }
             return supervisor != null;

@@ -2,7 +2,6 @@ package io.barnabas.net.delay;
 
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.rules.BatchHeader;
-import io.barnabas.log.rules.LogConfig;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.config.TopicConfigs;
@@ -134,7 +133,8 @@ final class Target implements TargetLogs {
 
     private void send(Delivery delivery, List<Scheduled> scheduled, int sequence) throws IOException {
         Note.Writer writer = delivery.writer();
-        long nowMs = timestampMs(writer.partition());
+        // The time of delivery suits the topic's retention whatever the delay was.
+        long nowMs = broker.nowMs();
         SimpleRecord[] records = scheduled.stream()
                 .map(record -> new SimpleRecord(
                         nowMs,
@@ -165,23 +165,6 @@ final class Target implements TargetLogs {
             }
             throw new IOException(Causes.message(e), e);
         }
-    }
-
-    /**
-     * Returns the time of delivery, which suits the topic's retention whatever the delay was. If the partition's leader would
-     * reject that timestamp because its own clock is wrong, returns the time of that clock.
-     */
-    private long timestampMs(int partition) throws IOException {
-        long nowMs = broker.clock().now().latestMs();
-        long leaderMs =
-                broker.clock().systemMsOf(broker.leaderOf(topicId, partition).leader());
-        if (nowMs == leaderMs) {
-            return nowMs;
-        }
-        LogConfig.Timestamps limits = TopicConfigs.resolve(
-                        topic().configs(), broker.nodeSettings().inForce())
-                .timestamps();
-        return nowMs - leaderMs > limits.afterMaxMs() || leaderMs - nowMs > limits.beforeMaxMs() ? leaderMs : nowMs;
     }
 
     private void scan(Delivery delivery, long from) throws IOException {

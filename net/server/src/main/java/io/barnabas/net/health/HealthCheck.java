@@ -79,7 +79,7 @@ public final class HealthCheck {
 
     private List<Finding> otherHistories() {
         RecoveryState state = RecoveryState.of(broker.quorum().image());
-        return RecoveryFindings.of(state.returned(), state.rivals(), System.currentTimeMillis());
+        return RecoveryFindings.of(state.returned(), state.rivals(), broker.nowMs());
     }
 
     private synchronized CompletableFuture<Seen> observe() {

@@ -102,7 +102,7 @@ final class History implements Page {
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .limit(MOST_GROUPS)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        moments.add(new Moment(System.currentTimeMillis(), lags));
+        moments.add(new Moment(broker.nowMs(), lags));
         if (moments.size() > KEPT) {
             moments.removeFirst();
         }
@@ -130,7 +130,7 @@ final class History implements Page {
         }
         List<Traffic> rates = traffic().topics().rates(_ -> true);
         Map<String, List<Long>> series = new LinkedHashMap<>();
-        series.put("at", TrafficHistory.times(System.currentTimeMillis(), rates.size()));
+        series.put("at", TrafficHistory.times(broker.nowMs(), rates.size()));
         series.put("bytesIn", rounded(rates, Traffic::bytesIn));
         series.put("bytesOut", rounded(rates, Traffic::bytesOut));
         series.put("recordsIn", rounded(rates, Traffic::recordsIn));

@@ -79,8 +79,8 @@ record HttpRedrive(
         return rejections;
     }
 
-    private static SimpleRecord stamped(SimpleRecord record) {
-        return new SimpleRecord(System.currentTimeMillis(), record.key(), record.value(), record.headers());
+    private SimpleRecord stamped(SimpleRecord record) {
+        return new SimpleRecord(broker.nowMs(), record.key(), record.value(), record.headers());
     }
 
     /** Returns why the batch was rejected; empty if it was written. */

@@ -207,7 +207,7 @@ final class RecordsPage implements Page {
         MemoryRecords batch = MemoryRecords.withRecords(
                 Compression.NONE,
                 new SimpleRecord(
-                        System.currentTimeMillis(),
+                        broker.nowMs(),
                         record.key(),
                         record.value(),
                         record.headers().toArray(Header[]::new)));

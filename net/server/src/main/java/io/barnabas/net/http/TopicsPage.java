@@ -66,7 +66,7 @@ final class TopicsPage implements Page {
         return Reply.json(ReportJson.write(
                 visit.flag(SHARE)
                         ? meter.measure(wanted)
-                        : collect(visit, image, wanted).fields(wanted, System.currentTimeMillis())));
+                        : collect(visit, image, wanted).fields(wanted, broker.nowMs())));
     }
 
     private Selection selection(PageRequest visit, MetadataImage image) throws RefusedException {

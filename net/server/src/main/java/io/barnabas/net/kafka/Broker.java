@@ -99,9 +99,16 @@ public interface Broker {
         return new HashSet<>();
     }
 
-    /** The time on which the nodes agree. It is known only while the cluster has schedule topics. */
+    /** The time on which the nodes agree. */
     default ClusterClock clock() {
-        return new ClusterClock();
+        ClusterClock alone = new ClusterClock();
+        alone.resize(1, 1);
+        return alone;
+    }
+
+    /** The cluster's time, for timestamps. Data expires by {@link ClusterClock#expiryMs}. */
+    default long nowMs() {
+        return clock().nowMs();
     }
 
     /** The limits on the state that clients accumulate. */

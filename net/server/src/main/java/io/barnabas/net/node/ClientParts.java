@@ -10,7 +10,6 @@ import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.balance.Balancer;
-import io.barnabas.net.clock.ClusterClock;
 import io.barnabas.net.config.GroupConfigs;
 import io.barnabas.net.http.Router;
 import io.barnabas.net.kafka.ApiTable;
@@ -108,9 +107,6 @@ final class ClientParts {
             throws NodeStartException {
         AtomicReference<GroupSettings> inForce = new AtomicReference<>(config.groups());
         settings.add(changed -> inForce.set(new GroupSettingsReader(changed).read()));
-        // The wall clock may be set back; sessions must not last longer for that.
-        long begunMs = System.currentTimeMillis();
-        long begunNs = System.nanoTime();
         GroupCoordinator groups = NodeGroupCoordinator.open(
                 quorum,
                 new GroupCoordinatorConfig(
@@ -118,7 +114,8 @@ final class ClientParts {
                         context.incarnation(),
                         inForce::get,
                         config.transactions(),
-                        () -> begunMs + (System.nanoTime() - begunNs) / 1_000_000,
+                        context.clock()::nowMs,
+                        context.clock()::isKnown,
                         cluster::isHeard,
                         budget),
                 markers);
@@ -154,7 +151,7 @@ final class ClientParts {
                 new LinkReporters(),
                 new ConcurrentHashMap<>(),
                 ConcurrentHashMap.newKeySet(),
-                new ClusterClock(),
+                context.clock(),
                 context.memory().records(),
                 host,
                 new StorageConditions(quorum, context.storage(), host),
@@ -185,7 +182,7 @@ final class ClientParts {
         ClientQuotas quotas = ClientSecurity.quotas(config, broker.quorum(), settings);
         ApiTable apis = table.apply(loops.logins(), quotas);
         peers.complete(new PeerRequests.Answers(apis, loops, context.memory().clients(), access, quotas));
-        Mechanisms mechanisms = ClientSecurity.mechanisms(config, broker.quorum());
+        Mechanisms mechanisms = ClientSecurity.mechanisms(config, broker.quorum(), broker::nowMs);
         List<KafkaListener> listeners = new ArrayList<>();
         for (ProtectedListener listener : config.listeners()) {
             ListenerSecurity security = new ListenerSecurity(
@@ -245,7 +242,8 @@ final class ClientParts {
                 hasLogins
                         ? Optional.of(new Mechanisms(
                                 Mechanisms.Settings.PASSWORDS,
-                                () -> broker.quorum().image().security().users()))
+                                () -> broker.quorum().image().security().users(),
+                                broker::nowMs))
                         : Optional.empty(),
                 config.http().allowedHosts());
     }

@@ -2,6 +2,7 @@ package io.barnabas.net.node;
 
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.net.clock.ClusterClock;
 import io.barnabas.net.config.NodeKeys;
 import io.barnabas.net.config.SecurityKeys;
 import io.barnabas.net.node.settings.NodeConfig;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 
 /** Assembles the parts that check a node's clients, from its settings and the metadata. */
 final class ClientSecurity {
@@ -22,28 +24,29 @@ final class ClientSecurity {
 
     private ClientSecurity() {}
 
-    static Mechanisms mechanisms(NodeConfig config, MetadataQuorum quorum) throws IOException {
+    static Mechanisms mechanisms(NodeConfig config, MetadataQuorum quorum, LongSupplier clockMs) throws IOException {
         DelegationTokens tokens = new DelegationTokens(
                 SecurityKeys.DELEGATION_SECRET.find(config.broker().explicit()).orElse(""),
-                () -> quorum.image().security().tokens());
+                () -> quorum.image().security().tokens(),
+                clockMs);
         Optional<Kerberos.Settings> kerberos = config.clients().kerberos();
         return new Mechanisms(
                 config.clients().logins(),
                 () -> quorum.image().security().users(),
+                clockMs,
                 tokens,
                 kerberos.isPresent() ? Optional.of(new Kerberos(kerberos.get())) : Optional.empty());
     }
 
     /** The duty to remove expired delegation tokens. After a proposal that fails, the next step finds them again. */
-    static Duty tokenExpiry(NodeConfig config, MetadataQuorum quorum) {
+    static Duty tokenExpiry(NodeConfig config, MetadataQuorum quorum, ClusterClock clock) {
         long pauseMs =
                 Math.min(SecurityKeys.DELEGATION_CHECK_MS.in(config.broker().explicit()), LONGEST_PAUSE.toMillis());
         AtomicBoolean proposing = new AtomicBoolean();
         return new Duty("removing expired delegation tokens", Duration.ofMillis(pauseMs), () -> {
-            long nowMs = System.currentTimeMillis();
+            long nowMs = clock.expiryMs();
             boolean due =
                     quorum.image().security().tokens().values().stream().anyMatch(token -> token.isExpired(nowMs));
-            // The leader alone, so that a node that starts with a wrong clock removes nothing.
             if (due && quorum.status().leader() == config.nodeId() && proposing.compareAndSet(false, true)) {
                 quorum.propose(new MetadataCommand.RemoveExpiredDelegationTokens(nowMs))
                         .whenComplete((result, error) -> proposing.set(false));

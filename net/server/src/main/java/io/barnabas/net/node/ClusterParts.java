@@ -147,7 +147,8 @@ final class ClusterParts {
                 this::directoryFailed,
                 context.memory().unpacking(),
                 context.memory().producers(),
-                directories.metadata().logFeatures()));
+                directories.metadata().logFeatures(),
+                context.clock()));
         stopSteps.add("the partitions", host::close);
         return host;
     }
@@ -259,7 +260,7 @@ final class ClusterParts {
                         .duty()
                         .repeatOn(control),
                 topics.duty().repeatOn(control),
-                ClientSecurity.tokenExpiry(config, quorum).repeatOn(control));
+                ClientSecurity.tokenExpiry(config, quorum, context.clock()).repeatOn(control));
         stopSteps.add("the duties", () -> duties.forEach(duty -> duty.cancel(false)));
     }
 

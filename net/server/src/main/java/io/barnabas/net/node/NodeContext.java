@@ -1,6 +1,7 @@
 package io.barnabas.net.node;
 
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.clock.ClusterClock;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.NodeMemory;
 import io.barnabas.net.storage.ClusterStorage;
@@ -15,7 +16,12 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
  * @param stopSteps receives the step that closes each part, as soon as the part is open
  */
 record NodeContext(
-        NodeConfig config, UUID incarnation, NodeMemory memory, ClusterStorage storage, StopSteps stopSteps) {
+        NodeConfig config,
+        UUID incarnation,
+        NodeMemory memory,
+        ClusterStorage storage,
+        ClusterClock clock,
+        StopSteps stopSteps) {
 
     static NodeContext of(NodeConfig config, StopSteps stopSteps) {
         return new NodeContext(
@@ -23,6 +29,7 @@ record NodeContext(
                 UUID.randomUUID(),
                 NodeMemory.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory(), config),
                 new ClusterStorage(),
+                new ClusterClock(),
                 stopSteps);
     }
 

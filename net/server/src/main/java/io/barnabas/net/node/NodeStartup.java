@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -174,6 +175,10 @@ final class NodeStartup {
         }
         await(member.join(config.heartbeatInterval()));
         recovery.registered();
+        ClockPoll clocks = new ClockPoll(broker);
+        clocks.awaitComparison();
+        ScheduledFuture<?> polling = clocks.duty().repeatOn(control);
+        stopSteps.add("the comparison of the clocks", () -> polling.cancel(false));
         await(FirstUsers.bringIn(config.metadataDir(), quorum));
         ListedTopics topics = new ListedTopics(
                 quorum, NodeKeys.CREATE_TOPICS.in(config.broker().explicit()));

@@ -201,8 +201,7 @@ public final class SchemaRegistry {
         boolean isCheap = request.body().isEmpty()
                 && !request.query().containsKey("format")
                 && request.path().lastIndexOf("schemas") < request.path().size() - 1;
-        FutureTask<RegistryApi.Response> task =
-                new FutureTask<>(() -> api().answer(image, request, System.currentTimeMillis()));
+        FutureTask<RegistryApi.Response> task = new FutureTask<>(() -> api().answer(image, request, broker.nowMs()));
         if (isCheap) {
             task.run();
         } else {
@@ -309,7 +308,7 @@ public final class SchemaRegistry {
 
     private void append(TopicView.Snapshot<RegistryImage> before, List<RegistryApi.Change> changes)
             throws InterruptedException {
-        long nowMs = System.currentTimeMillis();
+        long nowMs = broker.nowMs();
         List<SimpleRecord> records = changes.stream()
                 .map(change -> new SimpleRecord(nowMs, change.key(), change.value()))
                 .toList();

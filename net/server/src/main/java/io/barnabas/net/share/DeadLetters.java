@@ -94,7 +94,12 @@ final class DeadLetters {
             lease.renew((long) RecordWriter.COPIES * room);
             OutgoingBatch batch = writer.batchFor(topic);
             LetterBatch letters = new LetterBatch(
-                    batch, place.group(), new TopicPartition(source.topic(), place.partition()), given, room);
+                    batch,
+                    place.group(),
+                    new TopicPartition(source.topic(), place.partition()),
+                    given,
+                    room,
+                    broker.nowMs());
             letters.addWithoutContent(copies ? copy(source, first, below, room, letters, batch) : below);
             if (batch.count() > 0) {
                 try {

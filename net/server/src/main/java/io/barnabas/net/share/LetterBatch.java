@@ -20,12 +20,14 @@ final class LetterBatch implements RecordReader.Visitor {
     private final String group;
     private final TopicPartition source;
     private final GivenUp given;
+    private final long nowMs;
     private int room;
     private long lacking;
     private int copied;
 
     /** @param room the memory for the copied records */
-    LetterBatch(OutgoingBatch batch, String group, TopicPartition source, GivenUp given, int room) {
+    LetterBatch(OutgoingBatch batch, String group, TopicPartition source, GivenUp given, int room, long nowMs) {
+        this.nowMs = nowMs;
         this.batch = batch;
         this.group = group;
         this.source = source;
@@ -77,7 +79,7 @@ final class LetterBatch implements RecordReader.Visitor {
         List<Header> headers = LetterNotes.add(
                 original.map(StoredRecord::headers).orElse(List.of()), source, nextOffset(), group, given);
         return batch.add(new SimpleRecord(
-                System.currentTimeMillis(),
+                nowMs,
                 original.map(StoredRecord::key).orElse(null),
                 original.map(StoredRecord::value).orElse(null),
                 headers.toArray(Header[]::new)));

@@ -158,7 +158,7 @@ public final class SharedPartition {
             case "earliest" -> new OffsetQuery.Earliest();
             case "latest" -> new OffsetQuery.Latest();
             default ->
-                new OffsetQuery.AtOrAfter(System.currentTimeMillis()
+                new OffsetQuery.AtOrAfter(broker.nowMs()
                         - Duration.parse(settings.reset().substring(GroupConfigs.BY_DURATION.length()))
                                 .toMillis());
         };

@@ -358,7 +358,7 @@ class RouterTest {
                 () -> broker.quorum().image().security().rules());
         Map<String, Map<String, String>> users =
                 new ConcurrentHashMap<>(Map.of("anna", Map.of("SCRAM-SHA-512", proof)));
-        Mechanisms logins = new Mechanisms(Mechanisms.Settings.PASSWORDS, () -> users);
+        Mechanisms logins = new Mechanisms(Mechanisms.Settings.PASSWORDS, () -> users, System::currentTimeMillis);
         String anna = "Basic " + Base64.getEncoder().encodeToString("anna:secret".getBytes(StandardCharsets.UTF_8));
         String guess = "Basic " + Base64.getEncoder().encodeToString("anna:guess".getBytes(StandardCharsets.UTF_8));
         try (HttpListener site = site(control, Optional.of(logins))) {

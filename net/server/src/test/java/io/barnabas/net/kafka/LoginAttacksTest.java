@@ -87,7 +87,8 @@ class LoginAttacksTest {
                 Optional.of(new Mechanisms(
                         new Mechanisms.Settings(
                                 List.of("PLAIN"), Duration.ZERO, Duration.ofMillis(100), Optional.empty()),
-                        () -> Map.of("anna", proofs))),
+                        () -> Map.of("anna", proofs),
+                        System::currentTimeMillis)),
                 new AccessControl(AccessControl.Settings.NONE, () -> AccessRules.NONE),
                 ClientQuotas.NONE);
     }

@@ -172,7 +172,10 @@ class SecureListenerTest {
                 new ListenerSecurity(
                         tls,
                         protocol.startsWith("SASL")
-                                ? Optional.of(new Mechanisms(settings, () -> Map.of("anna", proofs, "ben", proofs)))
+                                ? Optional.of(new Mechanisms(
+                                        settings,
+                                        () -> Map.of("anna", proofs, "ben", proofs),
+                                        System::currentTimeMillis))
                                 : Optional.empty(),
                         new AccessControl(
                                 new AccessControl.Settings(true, Set.of("User:anna"), false), () -> AccessRules.NONE),

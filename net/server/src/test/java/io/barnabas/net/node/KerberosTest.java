@@ -154,6 +154,7 @@ class KerberosTest {
         Mechanisms mechanisms = new Mechanisms(
                 new Mechanisms.Settings(List.of("GSSAPI"), Duration.ZERO, Duration.ZERO, Optional.empty()),
                 Map::of,
+                System::currentTimeMillis,
                 DelegationTokens.DISABLED,
                 Optional.of(new Kerberos(new Kerberos.Settings(keytab, "*", "kafka", List.of("RULE:[1:$1](bert)")))));
         Logger audit = (Logger) LoggerFactory.getLogger("io.barnabas.audit");

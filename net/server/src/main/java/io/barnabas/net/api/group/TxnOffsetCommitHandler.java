@@ -139,7 +139,7 @@ public final class TxnOffsetCommitHandler
                             partition.committedOffset(),
                             partition.committedLeaderEpoch(),
                             partition.committedMetadata() == null ? "" : partition.committedMetadata(),
-                            System.currentTimeMillis(),
+                            broker.nowMs(),
                             Optional.empty()));
                 }
             }

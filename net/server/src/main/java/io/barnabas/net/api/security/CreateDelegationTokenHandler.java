@@ -28,9 +28,11 @@ public final class CreateDelegationTokenHandler
     /** The most characters of a token's principals together. */
     private static final int MAX_PRINCIPAL_CHARS = 2_000;
 
+    private final Broker broker;
     private final TokenRequests requests;
 
     public CreateDelegationTokenHandler(Broker broker) {
+        this.broker = broker;
         this.requests = new TokenRequests(broker);
     }
 
@@ -55,7 +57,7 @@ public final class CreateDelegationTokenHandler
     private DelegationToken issue(String owner, String requester, List<String> renewers, long lifetimeMs) {
         String id = Uuid.randomUuid().toString();
         String fingerprint = DelegationTokens.fingerprint(requests.tokens().hmac(id));
-        long nowMs = System.currentTimeMillis();
+        long nowMs = broker.nowMs();
         long maxMs = DelegationToken.after(nowMs, requests.period(lifetimeMs, SecurityKeys.DELEGATION_MAX_LIFETIME_MS));
         long expiresMs =
                 DelegationToken.after(nowMs, requests.period(maxMs - nowMs, SecurityKeys.DELEGATION_EXPIRY_MS));

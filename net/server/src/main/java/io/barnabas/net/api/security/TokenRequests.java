@@ -44,7 +44,8 @@ final class TokenRequests {
                 SecurityKeys.DELEGATION_SECRET
                         .find(broker.settings().explicit())
                         .orElse(""),
-                () -> broker.quorum().image().security().tokens());
+                () -> broker.quorum().image().security().tokens(),
+                broker::nowMs);
     }
 
     DelegationTokens tokens() {
@@ -117,7 +118,7 @@ final class TokenRequests {
 
     private CompletableFuture<Expiry> setExpiry(
             RequestContext context, String principal, DelegationToken token, long periodMs) {
-        long nowMs = System.currentTimeMillis();
+        long nowMs = broker.nowMs();
         long expiresMs = periodMs < 0 ? nowMs : token.validFor(nowMs, periodMs).expiresMs();
         return commit(context, new MetadataCommand.SetDelegationTokenExpiry(token.id(), principal, nowMs, periodMs))
                 .thenApply(error -> new Expiry(error, error == Errors.NONE ? expiresMs : NO_TIME));

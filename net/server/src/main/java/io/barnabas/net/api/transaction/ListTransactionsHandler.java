@@ -58,7 +58,7 @@ public final class ListTransactionsHandler
                 .toList();
         Set<Long> producers = new HashSet<>(request.producerIdFilters());
         Access access = context.access().quietly();
-        long startedBeforeMs = System.currentTimeMillis() - request.durationFilter();
+        long startedBeforeMs = broker.nowMs() - request.durationFilter();
         return broker.groups()
                 .transactions()
                 .thenApply(all -> all.map(read -> new ListTransactionsResponseData()

@@ -17,13 +17,11 @@ import java.util.function.Function;
  */
 public final class ClusterTimestamp implements RecordValidator {
 
-    private final boolean isKnown;
     private final ClusterTime time;
     private final RecordValidator records;
 
     /** @param records returns the validator of the batch's records at a time */
     public ClusterTimestamp(ClusterClock clock, Function<ClusterTime, RecordValidator> records) {
-        this.isKnown = clock.isKnown();
         this.time = clock.now();
         this.records = records.apply(time);
     }
@@ -40,12 +38,12 @@ public final class ClusterTimestamp implements RecordValidator {
 
     @Override
     public boolean isAccepted() {
-        return isKnown && records.isAccepted();
+        return time.isCompared() && records.isAccepted();
     }
 
     @Override
     public CompletableFuture<Optional<AppendOutcome.Refused>> verdict() {
-        return isKnown
+        return time.isCompared()
                 ? records.verdict()
                 : CompletableFuture.completedFuture(Optional.of(new AppendOutcome.Refused(
                         AppendRefusal.NOT_ENOUGH_REPLICAS,

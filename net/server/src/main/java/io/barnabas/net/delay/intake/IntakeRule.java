@@ -95,7 +95,7 @@ interface IntakeRule {
             case ScheduleRequest.Deliver _
             when time.isDisputed()
                     && headers.stream().anyMatch(header -> header.key().equals(ScheduleHeaders.AFTER)) ->
-                Optional.of(ScheduleHeaders.AFTER + " needs the current time, but " + time.dispute());
+                Optional.of(ScheduleHeaders.AFTER + " needs the current time, but " + time.description());
             case ScheduleRequest.Deliver deliver
             when deliver.dueMs() > nowMs && deliver.dueMs() - nowMs > maxDelayMs ->
                 Optional.of("it is due at " + Instant.ofEpochMilli(deliver.dueMs()) + ", and "

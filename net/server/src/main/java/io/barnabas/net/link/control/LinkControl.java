@@ -48,7 +48,7 @@ public final class LinkControl {
         requireValid(image, spec);
         SourceCheck.Checked checked = SourceCheck.check(broker, name, spec);
         Selected selected = SelectionCheck.check(image, name, checked.definition());
-        LinkCommand create = new LinkCommand.CreateLink(id, name, checked.definition(), System.currentTimeMillis());
+        LinkCommand create = new LinkCommand.CreateLink(id, name, checked.definition(), broker.nowMs());
         return change(apply(image, create, spec), name, checked, selected, List.of());
     }
 
@@ -81,8 +81,8 @@ public final class LinkControl {
 
     public LinkView setPaused(String name, boolean isPaused) {
         Link link = LinkCalls.named(broker.quorum().image(), name);
-        MetadataImage image = LinkCalls.propose(
-                broker, new LinkCommand.SetLinkPaused(link.ref(), isPaused, System.currentTimeMillis()));
+        MetadataImage image =
+                LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), isPaused, broker.nowMs()));
         return LinkViews.brief(image, LinkCalls.named(image, name));
     }
 

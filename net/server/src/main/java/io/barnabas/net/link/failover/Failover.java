@@ -91,7 +91,7 @@ final class Failover {
                     .report(Outcome.DRY_RUN, probe.answers(before), withWarnings(reversalNotes(name)));
         }
         List<String> notes = withWarnings(settleReversal(link, before));
-        LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), true, System.currentTimeMillis()));
+        LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), true, broker.nowMs()));
         Link paused = link(name);
         if (!paused.id().equals(link.id()) || paused.state() != Link.State.PAUSED) {
             throw LinkException.unavailable("link '" + name + "' was changed concurrently");
@@ -174,7 +174,7 @@ final class Failover {
                 new LinkCommand.FailOverLink(
                         link.ref(),
                         byTopic(link, ends),
-                        System.currentTimeMillis(),
+                        broker.nowMs(),
                         storesStarts ? byTopic(link, starts) : Map.of()));
     }
 

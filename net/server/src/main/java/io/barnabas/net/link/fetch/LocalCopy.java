@@ -144,9 +144,8 @@ final class LocalCopy implements Destination {
             hasPassedBarrier = true;
             LocalTail read = LocalTail.read(
                     replica, broker.recordMemory(), config().compaction().enabled());
-            completeUntilMs = read.tail().end() == 0
-                    ? System.currentTimeMillis()
-                    : Math.max(completeUntilMs, read.newestTimestampMs());
+            completeUntilMs =
+                    read.tail().end() == 0 ? broker.nowMs() : Math.max(completeUntilMs, read.newestTimestampMs());
             return read.tail();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -179,6 +178,10 @@ final class LocalCopy implements Destination {
                 .topic(topicId)
                 .filter(ScheduleTopics::isSchedule)
                 .isPresent();
+    }
+
+    long expiryMs() {
+        return broker.clock().expiryMs();
     }
 
     LogConfig config() {
@@ -241,7 +244,7 @@ final class LocalCopy implements Destination {
         long lagMs = partition.progress().lagMs();
         if (lagMs == MirrorPartition.UNKNOWN) {
             OptionalLong caughtUpMs = now.caughtUpMs(topicId);
-            lagMs = System.currentTimeMillis() - caughtUpMs.orElse(completeUntilMs);
+            lagMs = broker.nowMs() - caughtUpMs.orElse(completeUntilMs);
         }
         return compaction.enabled() && lagMs >= compaction.deleteRetentionMs();
     }

@@ -227,6 +227,6 @@ final class StartOffsets {
     private static OffsetSpec oldestUnexpired(LocalCopy copy) {
         LogConfig.Retention retention = copy.config().retention();
         boolean expires = retention.enabled() && retention.ms() >= 0;
-        return OffsetSpec.forTimestamp(expires ? Math.max(0, System.currentTimeMillis() - retention.ms()) : 0);
+        return OffsetSpec.forTimestamp(expires ? Math.max(0, copy.expiryMs() - retention.ms()) : 0);
     }
 }

@@ -261,7 +261,7 @@ final class NodeSteps implements ReverseSteps {
     @Override
     public void follow() throws IOException {
         recordUnsaved();
-        Waiting.propose(broker, new LinkCommand.FinishReverse(link.ref(), System.currentTimeMillis()));
+        Waiting.propose(broker, new LinkCommand.FinishReverse(link.ref(), broker.nowMs()));
     }
 
     /** Stores which offsets beyond the fork offsets are gone, before a truncation or the link moves the log start offsets. */

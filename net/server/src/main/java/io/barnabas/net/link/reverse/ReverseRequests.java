@@ -74,7 +74,7 @@ public record ReverseRequests(Broker broker) {
                     .toList();
             UUID id = ReversePlan.reversingId(order.link().id());
             LinkCommand create = new LinkCommand.CreateReversingLink(
-                    new LinkCommand.CreateLink(id, name, definition, System.currentTimeMillis()), plan.topics());
+                    new LinkCommand.CreateLink(id, name, definition, broker.nowMs()), plan.topics());
             MetadataImage planned = LinkControl.rehearse(image, create);
             Link link = LinkCalls.named(planned, name);
             if (order.dryRun()) {

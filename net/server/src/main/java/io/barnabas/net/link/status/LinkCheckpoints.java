@@ -67,7 +67,7 @@ public final class LinkCheckpoints implements AutoCloseable {
 
     /** The quorum refuses a checkpoint if the link has changed meanwhile; the next round makes up for that. */
     private CompletableFuture<?> store(LinkLayout layout) {
-        long nowMs = System.currentTimeMillis();
+        long nowMs = broker.nowMs();
         return survey.status(layout, nowMs)
                 .thenCompose(status ->
                         confirmMirroredBack(broker, layout.link(), status).thenApply(_ -> status))

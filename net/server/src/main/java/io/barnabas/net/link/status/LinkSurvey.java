@@ -59,7 +59,7 @@ public final class LinkSurvey {
     }
 
     public CompletableFuture<LinkStatus> status(Link link) {
-        return status(layout(broker.quorum().image(), link), System.currentTimeMillis());
+        return status(layout(broker.quorum().image(), link), broker.nowMs());
     }
 
     LinkLayout layout(MetadataImage image, Link link) {

@@ -79,7 +79,7 @@ final class OffsetTask {
         ItemKind.GROUP_OFFSETS.names(link.items()).forEach(id -> owned.add(Item.group(id, false)));
         ItemKind.SHARE_OFFSETS.names(link.items()).forEach(id -> owned.add(Item.group(id, true)));
         owning.addAll(owned);
-        this.expiringBeforeMs = System.currentTimeMillis()
+        this.expiringBeforeMs = standby.broker().nowMs()
                 - TimeUnit.MINUTES.toMillis(GroupConfigs.OFFSETS_RETENTION_MINUTES.in(
                                 standby.broker().nodeSettings().inForce()))
                         / 2;

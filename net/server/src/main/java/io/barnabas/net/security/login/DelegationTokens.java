@@ -7,6 +7,7 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
@@ -21,18 +22,21 @@ import org.apache.kafka.common.utils.internals.SecurityUtils;
 public final class DelegationTokens {
 
     /** The tokens of a node without a secret key. */
-    public static final DelegationTokens DISABLED = new DelegationTokens("", Map::of);
+    public static final DelegationTokens DISABLED = new DelegationTokens("", Map::of, () -> Long.MAX_VALUE);
 
     private static final String MAC = "HmacSHA512";
 
     private final byte[] secret;
     private final Supplier<Map<String, DelegationToken>> tokens;
+    private final LongSupplier clockMs;
 
     /**
      * @param secret {@code delegation.token.secret.key}; empty turns tokens off
      * @param tokens the tokens by id
+     * @param clockMs the cluster's time
      */
-    public DelegationTokens(String secret, Supplier<Map<String, DelegationToken>> tokens) {
+    public DelegationTokens(String secret, Supplier<Map<String, DelegationToken>> tokens, LongSupplier clockMs) {
+        this.clockMs = clockMs;
         this.secret = secret.getBytes(StandardCharsets.UTF_8);
         this.tokens = tokens;
     }
@@ -78,7 +82,7 @@ public final class DelegationTokens {
             throw new ExplainedSaslException("delegation.token.secret.key is not set");
         }
         DelegationToken token = tokens.get().get(id);
-        if (token == null || token.isExpired(System.currentTimeMillis())) {
+        if (token == null || token.isExpired(clockMs.getAsLong())) {
             throw new ExplainedSaslException("the delegation token has expired or does not exist");
         }
         byte[] hmac = hmacOf(token)

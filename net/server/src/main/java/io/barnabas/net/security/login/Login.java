@@ -210,7 +210,7 @@ public final class Login {
         long longest = mechanisms.orElseThrow().longestSession().toMillis();
         if (server.getNegotiatedProperty(SaslInternalConfigs.CREDENTIAL_LIFETIME_MS_SASL_NEGOTIATED_PROPERTY_KEY)
                 instanceof Long expiresMs) {
-            long left = Math.clamp(expiresMs - System.currentTimeMillis(), 1, LONGEST_SESSION.toMillis());
+            long left = Math.clamp(expiresMs - mechanisms.orElseThrow().nowMs(), 1, LONGEST_SESSION.toMillis());
             return Duration.ofMillis(longest == 0 ? left : Math.min(left, longest));
         }
         return Duration.ofMillis(longest);

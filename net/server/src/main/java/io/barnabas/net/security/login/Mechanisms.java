@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.sasl.SaslException;
@@ -27,6 +28,7 @@ public final class Mechanisms {
     public static final Set<String> ALL = Set.of("SCRAM-SHA-256", "SCRAM-SHA-512", PLAIN, OAUTHBEARER, GSSAPI);
 
     private final Settings settings;
+    private final LongSupplier clockMs;
     private final Passwords passwords;
     private final Optional<Tokens> tokens;
     private final DelegationTokens delegationTokens;
@@ -48,22 +50,28 @@ public final class Mechanisms {
                 new Settings(List.of(PLAIN), Duration.ZERO, Duration.ZERO, Optional.empty());
     }
 
-    /** @param users SCRAM credentials, by user name and mechanism */
-    public Mechanisms(Settings settings, Supplier<? extends Map<String, Map<String, String>>> users) {
-        this(settings, users, DelegationTokens.DISABLED, Optional.empty());
+    /**
+     * @param users SCRAM credentials, by user name and mechanism
+     * @param clockMs the cluster's time, by which tokens expire
+     */
+    public Mechanisms(
+            Settings settings, Supplier<? extends Map<String, Map<String, String>>> users, LongSupplier clockMs) {
+        this(settings, users, clockMs, DelegationTokens.DISABLED, Optional.empty());
     }
 
     /** Creates mechanisms that also accept delegation tokens and Kerberos tickets. */
     public Mechanisms(
             Settings settings,
             Supplier<? extends Map<String, Map<String, String>>> users,
+            LongSupplier clockMs,
             DelegationTokens delegationTokens,
             Optional<Kerberos> kerberos) {
         this.settings = settings;
+        this.clockMs = clockMs;
         this.delegationTokens = delegationTokens;
         this.kerberos = kerberos;
         this.passwords = new Passwords(users);
-        this.tokens = settings.tokens().map(Tokens::new);
+        this.tokens = settings.tokens().map(issuer -> new Tokens(issuer, clockMs));
     }
 
     /**
@@ -81,6 +89,10 @@ public final class Mechanisms {
 
     Optional<Kerberos> kerberos() {
         return kerberos;
+    }
+
+    long nowMs() {
+        return clockMs.getAsLong();
     }
 
     Duration longestSession() {

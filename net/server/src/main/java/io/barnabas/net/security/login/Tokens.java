@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import javax.security.auth.callback.Callback;
 import javax.security.sasl.SaslException;
 import org.apache.kafka.common.security.auth.SaslExtensions;
@@ -18,6 +19,7 @@ import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jwt.JwtClaims;
 import org.jose4j.jwt.MalformedClaimException;
+import org.jose4j.jwt.NumericDate;
 import org.jose4j.jwt.consumer.InvalidJwtException;
 import org.jose4j.jwt.consumer.JwtConsumer;
 import org.jose4j.jwt.consumer.JwtConsumerBuilder;
@@ -38,7 +40,8 @@ public final class Tokens {
     private static final Logger LOG = LoggerFactory.getLogger(Tokens.class);
 
     private final Settings settings;
-    private final JwtConsumer consumer;
+    private final LongSupplier clockMs;
+    private final VerificationKeyResolver keys;
 
     /**
      * Which tokens are valid.
@@ -51,12 +54,17 @@ public final class Tokens {
      */
     public record Settings(URI keys, String issuer, List<String> audience, String subjectClaim, int skewSeconds) {}
 
-    Tokens(Settings settings) {
+    Tokens(Settings settings, LongSupplier clockMs) {
+        this.clockMs = clockMs;
         this.settings = settings;
-        VerificationKeyResolver keys = "file".equals(settings.keys().getScheme())
+        this.keys = "file".equals(settings.keys().getScheme())
                 ? (signature, context) -> inFile(Path.of(settings.keys())).resolveKey(signature, context)
                 : new IssuerKeys(settings.keys().toString());
-        this.consumer = new JwtConsumerBuilder()
+    }
+
+    private JwtConsumer consumer() {
+        return new JwtConsumerBuilder()
+                .setEvaluationTime(NumericDate.fromMilliseconds(clockMs.getAsLong()))
                 .setVerificationKeyResolver(keys)
                 .setExpectedIssuer(settings.issuer())
                 .setExpectedAudience(settings.audience().toArray(String[]::new))
@@ -96,7 +104,7 @@ public final class Tokens {
 
     private void check(OAuthBearerValidatorCallback question) {
         try {
-            question.token(new CheckedToken(question.tokenValue(), consumer.processToClaims(question.tokenValue())));
+            question.token(new CheckedToken(question.tokenValue(), consumer().processToClaims(question.tokenValue())));
         } catch (InvalidJwtException | MalformedClaimException e) {
             LOG.debug("a token was rejected", e);
             question.error("invalid_token", null, null);

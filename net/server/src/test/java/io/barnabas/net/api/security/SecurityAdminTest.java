@@ -94,7 +94,8 @@ class SecurityAdminTest {
                 Optional.of(new Mechanisms(
                         new Mechanisms.Settings(
                                 List.of(MECHANISM.mechanismName()), Duration.ZERO, Duration.ZERO, Optional.empty()),
-                        () -> current(broker).users())),
+                        () -> current(broker).users(),
+                        System::currentTimeMillis)),
                 new AccessControl(
                         new AccessControl.Settings(true, Set.of("User:admin"), false),
                         () -> current(broker).rules()),

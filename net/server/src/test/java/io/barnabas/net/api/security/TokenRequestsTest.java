@@ -44,7 +44,7 @@ class TokenRequestsTest {
                 assertThat(broker.quorum().image().security().tokens()).hasSameSizeAs(described.tokens());
             }
             DelegationTokens otherKey = new DelegationTokens(
-                    "other", () -> broker.quorum().image().security().tokens());
+                    "other", () -> broker.quorum().image().security().tokens(), broker::nowMs);
             assertThat(otherKey.all()).allMatch(token -> otherKey.hmacOf(token).isEmpty());
         }
     }

@@ -32,9 +32,7 @@ class ClusterTimestampTest {
         long sentMs = ClusterClock.elapsedMs();
         clock.answered(2, response, sentMs);
         clock.answered(3, response, sentMs);
-        // A node of an earlier release tells no time.
-        clock.answered(4, new ApiVersionsResponseData(), sentMs);
-        clock.majorityAnswered();
+        clock.resize(3, 3);
 
         RecordValidator batch = new ClusterTimestamp(clock, _ -> RecordValidator.NONE);
 

@@ -21,11 +21,11 @@ class IntakeRuleTest {
     private static final TopicInfo ORDERS =
             new TopicInfo(new UUID(1, 1), "orders", TreePVector.empty(), Map.of(ScheduleTopics.ENABLE, "true"));
 
-    private ClusterTime time = new ClusterTime(NOW, NOW, 0);
+    private ClusterTime time = new ClusterTime(NOW, NOW, ClusterTime.State.KNOWN);
 
     @Test
     void onlyADurationIsRejectedWhileTheClocksHaveNoMajority() {
-        time = new ClusterTime(NOW - 60_000, NOW, 60_000);
+        time = new ClusterTime(NOW - 60_000, NOW, ClusterTime.State.DISPUTED);
         assertThat(refusal(9, ScheduleHeaders.AFTER, "1s")).contains("differ by 60 s");
         assertThat(refusal(9, ScheduleHeaders.AT, Long.toString(NOW))).isEmpty();
         assertThat(refusal(9, ScheduleHeaders.CANCEL, "")).isEmpty();
