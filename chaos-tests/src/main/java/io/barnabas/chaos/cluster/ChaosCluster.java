@@ -340,6 +340,11 @@ public final class ChaosCluster implements AutoCloseable {
         return nodes.get(id - 1);
     }
 
+    /** Returns a node's clock, which has an effect only if the node runs with its {@link NodeClock#environment}. */
+    public NodeClock clock(int id) {
+        return new NodeClock(options.directory(), id);
+    }
+
     /** Returns the links between the nodes, which are usable only if {@link #hasLinks}. */
     public Links links() {
         return links;

@@ -65,7 +65,7 @@ public final class ChaosRunCommand implements ChaosSubcommand {
             description = {
                 "The scenarios to run, which share the duration. 'all' selects every scenario except cut-link, cut-node, wrong-mtu, narrow-link, delay,"
                         + " rolling-replacement, replace-disks, lose-files, upgrade,"
-                        + " balance, bucket, delayed and kill-to-the-last (default: ${DEFAULT-VALUE}). Scenarios listed in addition to 'all' get their time first."
+                        + " balance, bucket, clocks, delayed and kill-to-the-last (default: ${DEFAULT-VALUE}). Scenarios listed in addition to 'all' get their time first."
                         + " 'barnabas chaos list' lists the scenarios."
             })
     private ScenarioChoice scenario;

@@ -2,6 +2,7 @@ package io.barnabas.chaos.run;
 
 import io.barnabas.chaos.bucket.S3Server;
 import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.cluster.NodeClock;
 import io.barnabas.chaos.rules.Promises;
 import io.barnabas.chaos.rules.check.Examination;
 import io.barnabas.chaos.rules.check.Judgement;
@@ -194,7 +195,25 @@ public final class ChaosRun {
                 hasDisks ? diskMb() : 0,
                 nodeSettings(),
                 options.earlier(),
-                node -> hasBucket ? S3Server.environment(node) : checksAvailability() ? QUICK_COMPILER : Map.of());
+                this::environment);
+    }
+
+    private Map<String, String> environment(int node) {
+        Map<String, String> environment = new TreeMap<>();
+        if (needs(Fault.Needs.BUCKET)) {
+            environment.putAll(S3Server.environment(node));
+        }
+        if (checksAvailability()) {
+            environment.putAll(QUICK_COMPILER);
+        }
+        if (testsClocks() && node > 0) {
+            environment.putAll(new NodeClock(options.directory(), node).environment());
+        }
+        return environment;
+    }
+
+    private boolean testsClocks() {
+        return needs(Fault.Needs.CLOCKS) && NodeClock.library().isPresent();
     }
 
     private static Journal open(Path file) throws IOException {
@@ -209,6 +228,9 @@ public final class ChaosRun {
         }
         if (checksAvailability()) {
             settings.putAll(ProbeLoad.NODE_SETTINGS);
+        }
+        if (testsClocks()) {
+            settings.putAll(Workloads.expiringAfter(options.duration().plusHours(1)));
         }
         settings.putAll(options.settings());
         return settings;
@@ -268,6 +290,9 @@ public final class ChaosRun {
         }
         if (testsBalancer()) {
             met.add(Fault.Needs.BALANCER);
+        }
+        if (testsClocks()) {
+            met.add(Fault.Needs.CLOCKS);
         }
         return new Powers(options.nodes(), met);
     }
@@ -351,6 +376,9 @@ public final class ChaosRun {
             return new ArrayList<>(Stream.of("produce", "transfers")
                     .map(name -> Workloads.named(name, context))
                     .toList());
+        }
+        if (canDelay && plan.scenarios().equals(List.of(Scenarios.CLOCKS))) {
+            return new ArrayList<>(Workloads.dependingOnTime(context));
         }
         // The disks of a run with a bucket are too small for many partitions.
         boolean manyPartitions =

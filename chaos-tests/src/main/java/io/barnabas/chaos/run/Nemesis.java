@@ -144,6 +144,10 @@ final class Nemesis {
             case Fault.Flap flap -> List.of("every " + flap.period().toMillis() + " ms");
             case Fault.DiskStalls stalls -> List.of("every " + stalls.period().toMillis() + " ms");
             case Fault.ChangeRelease change -> List.of(change.back() ? "to the earlier release" : "to this release");
+            case Fault.WrongClock clock ->
+                List.of(Math.abs(clock.hours())
+                        + (clock.hours() > 0 ? " h ahead" : " h behind")
+                        + (clock.restarts() ? " from a restart" : ""));
             case Fault.KillUploader kill -> List.of(kill.manifest() ? "at a manifest" : "at a segment");
             case Fault.FreezeUploader freeze -> List.of(freeze.manifest() ? "at a manifest" : "at a segment");
             default -> List.of();
@@ -245,6 +249,14 @@ final class Nemesis {
                     node.awaitEnd(STOPPING);
                     cluster.start(node, change.back());
                 });
+            }
+            case Fault.WrongClock wrong -> {
+                cluster.clock(first).shift(Duration.ofHours(wrong.hours()));
+                if (wrong.restarts()) {
+                    nodes.getFirst().kill();
+                    nodes.getFirst().start();
+                }
+                yield () -> cluster.clock(first).shift(Duration.ZERO);
             }
             case Fault.OfBucket ofBucket -> bucket.orElseThrow().cause(ofBucket, nodes.getFirst());
             case Fault.OfBalancer ofBalancer -> balance.orElseThrow().cause(ofBalancer, first);

@@ -40,6 +40,8 @@ public sealed interface Fault {
         RELEASE("an earlier release (--upgrade-from)"),
         /** An S3 server behind a proxy. */
         BUCKET("SeaweedFS"),
+        /** A system clock for each node. */
+        CLOCKS("libfaketime"),
         /** A balancer that acts within seconds, and spare node ids. */
         BALANCER("a cluster that starts with this release");
 
@@ -305,6 +307,19 @@ public sealed interface Fault {
         @Override
         public Needs needs() {
             return Needs.RELEASE;
+        }
+    }
+
+    /**
+     * Shifts the victim's system clock; healed by a jump back to the right time.
+     *
+     * @param hours by how much the clock is ahead; negative if it is behind
+     * @param restarts whether the victim is also killed, and starts with the wrong clock
+     */
+    record WrongClock(Victim victim, int hours, boolean restarts) implements Fault {
+        @Override
+        public Needs needs() {
+            return Needs.CLOCKS;
         }
     }
 

@@ -19,6 +19,9 @@ public final class Scenarios {
     /** The name of the scenario that measures delayed delivery. */
     public static final String DELAYED = "delayed";
 
+    /** The name of the scenario that shifts clocks. */
+    public static final String CLOCKS = "clocks";
+
     private static final int DRAWS = 1 << 16;
 
     /** The turns of the scenario {@code bucket}, from 0, that are floods. */
@@ -123,6 +126,16 @@ public final class Scenarios {
                     AMPLE,
                     false,
                     at(Victim.Leader::new, Fault.Kill::new)),
+            new Scenario(
+                    CLOCKS,
+                    "the clock of one node after the other is hours ahead or behind, by a jump or from a restart",
+                    Needs.CLOCKS,
+                    1,
+                    ONE,
+                    new Span(8_000, 12_000),
+                    QUIET,
+                    true,
+                    Scenarios::wrongClock),
             new Scenario(
                     "upgrade",
                     "nodes restart with this release or with an earlier one (--upgrade-from), which all ran first;"
@@ -348,6 +361,11 @@ public final class Scenarios {
 
     private static Duration period(SplittableRandom random) {
         return Duration.ofMillis(random.nextBoolean() ? random.nextInt(100, 500) : random.nextInt(500, 3_000));
+    }
+
+    private static Fault wrongClock(SplittableRandom random, Powers powers, int turn) {
+        int hours = random.nextInt(3, 72);
+        return new Fault.WrongClock(anyone(random, powers), turn % 2 == 0 ? hours : -hours, turn % 4 >= 2);
     }
 
     private static Fault loseJournal(SplittableRandom random, Powers powers, int turn) {

@@ -58,6 +58,29 @@ public final class Workloads {
         BY_NAME.put(shape.name(), context -> new RecordLoad(context, shape));
     }
 
+    /** Returns the node settings with which records, offsets and producers expire at an age. The checks notice if they do. */
+    public static Map<String, String> expiringAfter(Duration age) {
+        return Map.of(
+                "log.retention.ms", Long.toString(age.toMillis()),
+                "offsets.retention.minutes", Long.toString(age.toMinutes()),
+                "offsets.retention.check.interval.ms", "1000",
+                "producer.id.expiration.ms", Long.toString(age.toMillis()),
+                "transactional.id.expiration.ms", Long.toString(age.toMillis()));
+    }
+
+    /** Returns the workloads that show wrong decisions about time. In the first, the leaders set the timestamps. */
+    public static List<Workload> dependingOnTime(LoadContext context) {
+        Map<String, String> configs = Map.of(
+                TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG, "LogAppendTime", TopicConfig.SEGMENT_MS_CONFIG, "2000");
+        RecordLoad.Shape stamped =
+                new RecordLoad.Shape("stamped", 6, 3, configs, 1, Call.Acks.ALL, true, 0, Duration.ofMillis(100));
+        return List.of(
+                new RecordLoad(context, stamped),
+                new GroupLoad(context),
+                new TransferLoad(context),
+                DelayedLoad.light(context));
+    }
+
     /** Returns all names, in the order of {@link #all}. */
     public static List<String> names() {
         return List.copyOf(BY_NAME.keySet());
