@@ -43,7 +43,11 @@ final class FairRounds {
         links = Links.allCut(count);
         for (int i = 0; i < count; i++) {
             int self = i;
-            timers[i] = new TimerModel(other -> now - beats[other.node()][self] < TimerModel.TIMEOUT, random, sabotage);
+            timers[i] = new TimerModel(
+                    other -> now - beats[other.node()][self] < TimerModel.TIMEOUT,
+                    other -> links.isSevered(self, other.node()),
+                    random,
+                    sabotage);
             Arrays.fill(streams[i], NO_STREAM);
             happen(i, new Event.MembersChanged(world.members));
             happen(i, new Event.MinInsyncReplicasChanged(minInsyncReplicas));

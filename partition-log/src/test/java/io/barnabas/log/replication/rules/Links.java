@@ -61,6 +61,16 @@ final class Links {
         return links[from][to];
     }
 
+    /** Whether probes would show a cut between two replicas, and that the other one runs. They miss dropped batches here. */
+    boolean isSevered(int self, int other) {
+        return isCut(self, other)
+                && IntStream.range(0, links.length).anyMatch(third -> third != other && !isCut(third, other));
+    }
+
+    private boolean isCut(int one, int other) {
+        return links[one][other] == Link.CUT || links[other][one] == Link.CUT;
+    }
+
     /** Whether some replicas that all reach each other are enough to commit. */
     boolean connectEnough(Members members, int minInsyncReplicas) {
         return IntStream.range(1, 1 << links.length)

@@ -17,11 +17,12 @@ final class TimerModel {
 
     private static final int TURN = 2;
     private static final int PAUSE = 3;
-    private static final int STALL = 5 * TIMEOUT;
-    private static final int YIELD = 5 * TIMEOUT;
+    private static final int STALL = StallRule.STALL_TIMEOUTS * TIMEOUT;
+    private static final int YIELD = StallRule.YIELD_TIMEOUTS * TIMEOUT;
     private static final int UNSET = -1;
 
     private final Predicate<ReplicaId> isAlive;
+    private final Predicate<ReplicaId> isSevered;
     private final SplittableRandom random;
     private final Sabotage sabotage;
     private int elections;
@@ -31,7 +32,9 @@ final class TimerModel {
     private long highWatermark;
     private int yieldsUntil;
 
-    TimerModel(Predicate<ReplicaId> isAlive, SplittableRandom random, Sabotage sabotage) {
+    TimerModel(
+            Predicate<ReplicaId> isAlive, Predicate<ReplicaId> isSevered, SplittableRandom random, Sabotage sabotage) {
+        this.isSevered = isSevered;
         this.isAlive = isAlive;
         this.random = random;
         this.sabotage = sabotage;
@@ -73,17 +76,23 @@ final class TimerModel {
 
     private boolean givesUp(ReplicaState state, Leading leader, int now) {
         Members members = state.stored().members();
-        boolean waits = state.highWatermark() < state.log().endOffset() || !leader.ready();
+        boolean waits = state.highWatermark() < state.log().endOffset()
+                || (!leader.ready() && members.all().stream().anyMatch(isSevered));
         stalled = waits && state.highWatermark() == highWatermark ? stalled + 1 : 0;
         highWatermark = state.highWatermark();
-        // The leader counts too: one follower that still hears it can keep all others from electing a successor.
-        boolean hearsEnough =
-                members.heldByEnough(state.minInsyncReplicas(), member -> isAlive.test(member) ? 1 : 0) == 1;
-        if (stalled > STALL && hearsEnough && sabotage != Sabotage.LEADS_WITHOUT_COMMITS) {
+        if (StallRule.stepsDown(state, stalled > STALL, false, this::peer)
+                && sabotage != Sabotage.LEADS_WITHOUT_COMMITS) {
             yieldsUntil = sabotage == Sabotage.NEVER_YIELDS ? now : now + YIELD;
             return true;
         }
-        return !members.isMajority(isAlive);
+        return leader.ready() && !members.isMajority(isAlive);
+    }
+
+    private StallRule.Peer peer(ReplicaId member) {
+        if (isSevered.test(member)) {
+            return StallRule.Peer.SEVERED;
+        }
+        return isAlive.test(member) ? StallRule.Peer.WORKS : StallRule.Peer.DOWN;
     }
 
     private int pause() {
