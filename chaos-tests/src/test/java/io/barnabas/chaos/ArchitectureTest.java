@@ -204,6 +204,8 @@ class ArchitectureTest {
             "|",
             // Derive the other times from it.
             "ClusterClock|MonotonicTime",
+            // Compares it with those of other nodes.
+            "NetworkMonitor",
             // Must agree with TLS, which checks certificates by the system clock.
             "Authority|Certificates|RenewedContext|EncryptedListeners",
             // Run before the node reaches other nodes, or in commands.

@@ -131,7 +131,8 @@ final class Campaign {
                     }
                     nemesis.heal(heal.fault()).ifPresent(trouble -> commentary.say("healing is postponed: " + trouble));
                     if (ProbedFaults.isProbed(kind)) {
-                        // Even if the run is late, the next fault must not delay the clients that this repair has to serve.
+                        // Even if the run is late, the next fault must not delay the clients that this repair has to
+                        // serve.
                         waitUntil(System.nanoTime() + ServiceResumes.LIMIT.toNanos() + PROMPT_NS);
                     }
                 }

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.group;
 
-import java.util.stream.Collectors;
 import io.barnabas.metadata.GroupRecords;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.ProducerIds;
@@ -37,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

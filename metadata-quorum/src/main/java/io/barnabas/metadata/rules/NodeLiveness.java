@@ -1,12 +1,12 @@
 package io.barnabas.metadata.rules;
 
-import java.util.Set;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Tracks when the quorum's leader last heard from each node, and decides which nodes to fence or unfence. The leader

@@ -1,6 +1,5 @@
 package io.barnabas.log.replication;
 
-import io.barnabas.log.replication.rules.StallRule;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.metrics.FailoverCause;
 import io.barnabas.log.replication.rules.DiskWatch;
@@ -11,6 +10,7 @@ import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaState;
 import io.barnabas.log.replication.rules.ReplicaState.Following;
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
+import io.barnabas.log.replication.rules.StallRule;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,7 +112,8 @@ final class ElectionTimer {
     private void keepCommitting(long nowNs, long electionTimeoutNs) {
         long timeoutNs = Math.max(electionTimeoutNs, SECOND_NS);
         boolean isStalled = driver.leader().waitedNs(nowNs) > StallRule.STALL_TIMEOUTS * timeoutNs;
-        if (StallRule.stepsDown(driver.state(), isStalled, environment.network().get().isFenced(), this::peer)) {
+        if (StallRule.stepsDown(
+                driver.state(), isStalled, environment.network().get().isFenced(), this::peer)) {
             LOG.warn("{}: resigning as leader because its records do not reach enough replicas", replica);
             yieldsUntilNs = nowNs + StallRule.YIELD_TIMEOUTS * timeoutNs;
             driver.resignAtOnce();
@@ -144,7 +145,8 @@ final class ElectionTimer {
         if (environment.flushMode() != FlushMode.ASYNC || !driver.log().isDiskHung()) {
             return false;
         }
-        return StallRule.canCommit(driver.state(), member -> environment.hasResponsiveDisks().test(member.node()));
+        return StallRule.canCommit(
+                driver.state(), member -> environment.hasResponsiveDisks().test(member.node()));
     }
 
     private boolean hearsMajority() {

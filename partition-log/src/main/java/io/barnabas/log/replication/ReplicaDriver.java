@@ -241,7 +241,9 @@ final class ReplicaDriver {
      * @param release as {@link ReplicaNetwork.Receiver#received}
      */
     void hear(ReplicaId from, Message message, ByteBuffer rest, Runnable release) {
-        if (message instanceof Message.SteppedDown || message instanceof Message.VoteRequest || message instanceof Message.FindLeader) {
+        if (message instanceof Message.SteppedDown
+                || message instanceof Message.VoteRequest
+                || message instanceof Message.FindLeader) {
             noteLoss(new FailoverLog.Loss(from.node(), FailoverCause.STEPPED_DOWN, System.nanoTime()));
         }
         if (message instanceof Message.TimeoutNow && !replica.mayStand()) {
