@@ -6,7 +6,7 @@ import io.barnabas.log.MemoryShare;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.rules.SequenceCheck;
-import io.barnabas.net.clock.rules.SteadyClock;
+import io.barnabas.net.clock.rules.NodeClocks;
 import io.barnabas.net.delay.header.ScheduleHeaders;
 import io.barnabas.net.topic.StoredRecord;
 import java.util.ArrayList;
@@ -207,7 +207,7 @@ final class SimulatedCluster {
     }
 
     private final class Node {
-        private final SteadyClock clock = new SteadyClock();
+        private final NodeClocks clock = new NodeClocks();
         private final long skewMs = random.nextLong(-MAX_SKEW_MS, MAX_SKEW_MS);
         private long jumpMs;
 
@@ -216,7 +216,8 @@ final class SimulatedCluster {
         }
 
         long nowMs() {
-            return clock.nowMs(nowMs + skewMs + jumpMs, nowMs);
+            clock.resize(1, 1);
+            return clock.time(nowMs + skewMs + jumpMs, nowMs).earliestMs();
         }
     }
 
