@@ -1,6 +1,7 @@
 package io.barnabas.log.replication;
 
 import io.barnabas.log.FlushMode;
+import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.metrics.FailoverCause;
 import io.barnabas.log.replication.rules.DiskWatch;
 import io.barnabas.log.replication.rules.ElectionClock;
@@ -25,6 +26,8 @@ final class ElectionTimer {
     /** A shorter election timeout does not shorten the time that a commit may take. */
     private static final long SECOND_NS = 1_000_000_000L;
 
+    private static final long STALL_MEMORY_NS = 600 * SECOND_NS;
+
     private final ReplicaDriver driver;
     private final LocalReplica replica;
     private final ReplicaEnvironment environment;
@@ -34,6 +37,9 @@ final class ElectionTimer {
 
     /** The end of the time in which the others can replace this replica, whose longer log would win every election. */
     private long yieldsUntilNs = System.nanoTime();
+
+    /** How often this replica has stepped down for lack of commits, without a long pause in between. */
+    private int stalls;
 
     ElectionTimer(ReplicaDriver driver, LocalReplica replica, ReplicaEnvironment environment, ElectionClock clock) {
         this.clock = clock;
@@ -111,9 +117,13 @@ final class ElectionTimer {
     /** Steps down when records wait and none is committed, whatever the cause. */
     private void keepCommitting(long nowNs, long electionTimeoutNs) {
         long timeoutNs = Math.max(electionTimeoutNs, SECOND_NS);
-        boolean isStalled = driver.leader().waitedNs(nowNs) > StallRule.STALL_TIMEOUTS * timeoutNs;
-        if (StallRule.stepsDown(
-                driver.state(), isStalled, environment.network().get().isFenced(), this::peer)) {
+        NetworkCondition network = environment.network().get();
+        int lately = nowNs - yieldsUntilNs < STALL_MEMORY_NS ? stalls : 0;
+        boolean isBusy = nowNs - driver.ticker().committedNs() < StallRule.STALL_TIMEOUTS * timeoutNs;
+        boolean isStalled = driver.leader().waitedNs(nowNs) / timeoutNs
+                >= StallRule.stallTimeouts(!network.severed().isEmpty(), isBusy, lately);
+        if (StallRule.stepsDown(driver.state(), isStalled, network.isFenced(), this::peer)) {
+            stalls = lately + 1;
             LOG.warn("{}: resigning as leader because its records do not reach enough replicas", replica);
             yieldsUntilNs = nowNs + StallRule.YIELD_TIMEOUTS * timeoutNs;
             driver.resignAtOnce();

@@ -163,6 +163,9 @@ final class ReplicaDriver {
             case Effect.Commit(long highWatermark) -> {
                 showCommitted(highWatermark);
                 leader.ifElected(term -> term.committed(highWatermark));
+                if (state.role() instanceof Leading && members().current().size() > 1) {
+                    ticker.committed();
+                }
             }
             case Effect.Elected(int epoch) -> leader.elected(epoch);
             case Effect.Ready ready -> {
@@ -361,6 +364,10 @@ final class ReplicaDriver {
         // Followers come first: once a batch is written it has to be read from the file.
         leader.grown();
         lane.wakeAtEndOfRound(log.submit());
+    }
+
+    Ticker ticker() {
+        return ticker;
     }
 
     LeaderRole leader() {

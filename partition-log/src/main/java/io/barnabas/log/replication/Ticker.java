@@ -22,6 +22,9 @@ final class Ticker {
 
     private volatile long notBeforeNs = System.nanoTime();
 
+    private boolean hasCommitted;
+    private long committedNs = System.nanoTime();
+
     Ticker(Lane lane, long electionTimeoutNs) {
         this.lane = lane;
         this.electionTimeoutNs = electionTimeoutNs;
@@ -35,6 +38,16 @@ final class Ticker {
     /** The clock that the elections of this lane share. */
     ElectionClock electionClock() {
         return electionClock;
+    }
+
+    /** Notes that a leader of this lane has committed records with its followers. Called on the lane. */
+    void committed() {
+        hasCommitted = true;
+    }
+
+    /** The time of the last tick after {@link #committed}. Called on the lane. */
+    long committedNs() {
+        return committedNs;
     }
 
     /** Gives a replica the next tick. Called on the lane, once until that tick. */
@@ -55,6 +68,8 @@ final class Ticker {
 
     private void tickAll() {
         long nowNs = System.nanoTime();
+        committedNs = hasCommitted ? nowNs : committedNs;
+        hasCommitted = false;
         // With thousands of elections at a time, replicas would else ask again before their requests are read.
         boolean mayAsk = !lane.outbox().isJammed();
         List<ReplicaDriver> drivers = due;

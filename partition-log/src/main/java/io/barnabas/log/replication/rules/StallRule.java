@@ -15,7 +15,22 @@ public final class StallRule {
     /** The election timeouts for which it is no candidate afterwards, since its longer log would win. */
     public static final int YIELD_TIMEOUTS = 5;
 
+    /** The time for a leader that only waits for its turn. */
+    private static final int BUSY_TIMEOUTS = 30;
+
     private StallRule() {}
+
+    /**
+     * Returns the election timeouts for which a leader may commit nothing. Without a failed route it may only be slow, and a new
+     * leader would have to send the same records again.
+     *
+     * @param isBusy whether other partitions commit over the same connections
+     * @param stalls how often this replica has stepped down of late. Each time doubles the result, so that a batch is committed
+     *     in the end however slow the network is
+     */
+    public static int stallTimeouts(boolean hasFailedRoute, boolean isBusy, int stalls) {
+        return hasFailedRoute ? STALL_TIMEOUTS : (isBusy ? BUSY_TIMEOUTS : STALL_TIMEOUTS) << Math.min(stalls, 10);
+    }
 
     /** What a leader knows about the node of a member. */
     public enum Peer {
@@ -37,7 +52,7 @@ public final class StallRule {
     /**
      * Decides for a replica.
      *
-     * @param isStalled whether records, or the leader's readiness, have waited for {@link #STALL_TIMEOUTS} without any commit
+     * @param isStalled whether records, or the leader's readiness, have waited for {@link #stallTimeouts} without any commit
      * @param isFenced whether no clients are sent to the leader. Then no records may wait, so it steps down as soon as it cannot
      *     transfer its leadership
      */

@@ -17,7 +17,6 @@ final class TimerModel {
 
     private static final int TURN = 2;
     private static final int PAUSE = 3;
-    private static final int STALL = StallRule.STALL_TIMEOUTS * TIMEOUT;
     private static final int YIELD = StallRule.YIELD_TIMEOUTS * TIMEOUT;
     private static final int UNSET = -1;
 
@@ -80,7 +79,14 @@ final class TimerModel {
                 || (!leader.ready() && members.all().stream().anyMatch(isSevered));
         stalled = waits && state.highWatermark() == highWatermark ? stalled + 1 : 0;
         highWatermark = state.highWatermark();
-        if (StallRule.stepsDown(state, stalled > STALL, false, this::peer)
+        if (StallRule.stepsDown(
+                        state,
+                        stalled
+                                > TIMEOUT
+                                        * StallRule.stallTimeouts(
+                                                members.all().stream().anyMatch(isSevered), false, 0),
+                        false,
+                        this::peer)
                 && sabotage != Sabotage.LEADS_WITHOUT_COMMITS) {
             yieldsUntil = sabotage == Sabotage.NEVER_YIELDS ? now : now + YIELD;
             return true;

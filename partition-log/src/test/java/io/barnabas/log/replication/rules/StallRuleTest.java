@@ -1,0 +1,16 @@
+package io.barnabas.log.replication.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class StallRuleTest {
+
+    @Test
+    void aLeaderThatMayOnlyBeSlowGetsMoreTime() {
+        assertThat(StallRule.stallTimeouts(false, false, 0)).isEqualTo(5);
+        assertThat(StallRule.stallTimeouts(false, false, 2)).isEqualTo(20);
+        assertThat(StallRule.stallTimeouts(false, true, 0)).isEqualTo(30);
+        assertThat(StallRule.stallTimeouts(true, true, 2)).isEqualTo(5);
+    }
+}
