@@ -56,6 +56,12 @@ public final class ClusterClock implements TimeOfDay {
         return time.isKnown() ? time.earliestMs() : UNKNOWN;
     }
 
+    /** Returns the time by which logins check tokens. While it is unknown, another node's clock must not lock clients out. */
+    public long loginMs() {
+        ClusterTime time = now();
+        return time.isKnown() ? time.latestMs() : System.currentTimeMillis();
+    }
+
     /** Returns by how much this node's system clock is ahead of the cluster's time. */
     public long errorMs() {
         Sample sample = last;

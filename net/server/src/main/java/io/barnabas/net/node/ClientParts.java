@@ -182,7 +182,7 @@ final class ClientParts {
         ClientQuotas quotas = ClientSecurity.quotas(config, broker.quorum(), settings);
         ApiTable apis = table.apply(loops.logins(), quotas);
         peers.complete(new PeerRequests.Answers(apis, loops, context.memory().clients(), access, quotas));
-        Mechanisms mechanisms = ClientSecurity.mechanisms(config, broker.quorum(), broker::nowMs);
+        Mechanisms mechanisms = ClientSecurity.mechanisms(config, broker.quorum(), broker.clock()::loginMs);
         List<KafkaListener> listeners = new ArrayList<>();
         for (ProtectedListener listener : config.listeners()) {
             ListenerSecurity security = new ListenerSecurity(
@@ -243,7 +243,7 @@ final class ClientParts {
                         ? Optional.of(new Mechanisms(
                                 Mechanisms.Settings.PASSWORDS,
                                 () -> broker.quorum().image().security().users(),
-                                broker::nowMs))
+                                broker.clock()::loginMs))
                         : Optional.empty(),
                 config.http().allowedHosts());
     }

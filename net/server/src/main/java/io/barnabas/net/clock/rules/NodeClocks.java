@@ -101,6 +101,12 @@ public final class NodeClocks {
         }
         agreed.follow(lastMs.getAsLong(), elapsedMs);
         long nowMs = Math.abs(lastMs.getAsLong() - ownMs) <= TOLERANCE_MS ? ownMs : lastMs.getAsLong();
-        return new ClusterTime(nowMs, nowMs, State.KNOWN);
+        // Both clocks of a suspended machine stand still, so only another node shows that its time is behind.
+        long latestMs = others.values().stream()
+                .flatMapToLong(other -> other.knownMs(ownMs, elapsedMs))
+                .filter(ms -> ms - nowMs > ClusterTime.MAX_DISAGREEMENT_MS)
+                .max()
+                .orElse(nowMs);
+        return new ClusterTime(nowMs, latestMs, State.KNOWN);
     }
 }

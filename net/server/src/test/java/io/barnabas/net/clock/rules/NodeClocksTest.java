@@ -135,4 +135,17 @@ class NodeClocksTest {
         assertThat(clocks.time(T + age, age).earliestMs()).isEqualTo(T + age - 1_000);
         assertThat(clocks.time(T + age + 1, age + 1)).isEqualTo(known(T + age + 1));
     }
+
+    @Test
+    void oneOfTwoNodesThatWasSuspendedStampsRecordsByTheTimeOfTheOther() {
+        long startMs = 1_800_000_000_000L;
+        long laterMs = startMs + 7_200_000;
+        NodeClocks suspended = new NodeClocks();
+        suspended.resize(2, 2);
+        suspended.add(2, new NodeClocks.Reading(startMs, OptionalLong.of(startMs)), 0, 0);
+        assertThat(suspended.time(startMs, 0).isKnown()).isTrue();
+
+        suspended.add(2, new NodeClocks.Reading(laterMs, OptionalLong.of(laterMs)), 0, 0);
+        assertThat(suspended.time(startMs, 0)).isEqualTo(new ClusterTime(startMs, laterMs, ClusterTime.State.KNOWN));
+    }
 }
