@@ -8,6 +8,7 @@ import io.barnabas.net.api.NodeEndpoints;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.ClusterView;
+import io.barnabas.net.kafka.CutOffNode;
 import io.barnabas.net.kafka.RequestContext;
 import io.barnabas.net.offsets.OffsetsView;
 import java.util.Optional;
@@ -41,6 +42,9 @@ public final class FindCoordinatorHandler
     @Override
     public CompletionStage<FindCoordinatorResponseData> handle(
             RequestContext context, FindCoordinatorRequestData request) {
+        if (CutOffNode.isAskedAgain(broker, context)) {
+            return CompletableFuture.failedFuture(CutOffNode.refusal());
+        }
         FindCoordinatorResponseData response = new FindCoordinatorResponseData();
         if (context.apiVersion() < FIRST_BATCHED_VERSION) {
             Coordinator found = find(context, request.keyType(), request.key());

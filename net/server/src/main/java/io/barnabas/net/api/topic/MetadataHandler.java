@@ -18,7 +18,7 @@ import io.barnabas.net.api.Proposals;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.kafka.ClusterView;
-import io.barnabas.net.kafka.DropConnectionException;
+import io.barnabas.net.kafka.CutOffNode;
 import io.barnabas.net.kafka.MetadataBarrier;
 import io.barnabas.net.kafka.RequestContext;
 import io.barnabas.net.link.status.IntactTopics;
@@ -96,12 +96,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
 
     @Override
     public CompletionStage<MetadataResponseData> handle(RequestContext context, MetadataRequestData request) {
-        if (!context.first() && broker.isCutOff()) {
-            // A client asks again when it was sent to the wrong leader. On this connection it would get the same answer
-            // until this node knows a leader of the metadata quorum again.
-            return CompletableFuture.failedFuture(new DropConnectionException(
-                    "this node does not know a leader of the metadata quorum; another node may have"
-                            + " newer metadata"));
+        if (CutOffNode.isAskedAgain(broker, context)) {
+            return CompletableFuture.failedFuture(CutOffNode.refusal());
         }
         Map<String, Errors> refused = new HashMap<>();
         if (UnconfirmedSource.isAskedFor(request)) {

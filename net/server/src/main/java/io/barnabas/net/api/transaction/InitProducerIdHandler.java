@@ -6,10 +6,12 @@ import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.kafka.CutOffNode;
 import io.barnabas.net.kafka.RequestContext;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -21,6 +23,9 @@ import org.apache.kafka.common.protocol.Errors;
 public final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequestData, InitProducerIdResponseData> {
 
     private static final int FIRST_VERSION_WITH_FENCED = 4;
+
+    /** The client asks again. By then this node has the ids, or knows that it is cut off. */
+    private static final long RESERVATION_TIMEOUT_MS = 4_000;
 
     private final Broker broker;
     private final ProducerIds ids;
@@ -41,7 +46,12 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
         return ids.next()
                 .thenApply(
                         id -> new InitProducerIdResponseData().setProducerId(id).setProducerEpoch((short) 0))
-                .exceptionally(error -> failed(Errors.COORDINATOR_LOAD_IN_PROGRESS));
+                .completeOnTimeout(
+                        failed(Errors.COORDINATOR_LOAD_IN_PROGRESS), RESERVATION_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .exceptionally(error -> failed(Errors.COORDINATOR_LOAD_IN_PROGRESS))
+                .thenCompose(response -> response.errorCode() != 0 && broker.isCutOff()
+                        ? CompletableFuture.failedFuture(CutOffNode.refusal())
+                        : CompletableFuture.completedFuture(response));
     }
 
     private CompletionStage<InitProducerIdResponseData> begin(
