@@ -68,9 +68,8 @@ public final class HealthCheck {
         Access access = user.quietly();
         return observe()
                 .thenApply(seen -> access.allowsCluster(Operation.DESCRIBE)
-                        ? HealthRule.verdict(seen.cluster())
+                        ? NetworkFindings.addTo(HealthRule.verdict(seen.cluster()), broker.network())
                                 .with(DeletionHoldFindings.of(broker.quorum().image()))
-                                .with(NetworkFindings.of(broker.network()))
                                 .with(LinkFindings.of(seen.links()))
                                 .with(otherHistories())
                         : HealthRule.verdict(

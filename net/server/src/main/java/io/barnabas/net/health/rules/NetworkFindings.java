@@ -20,7 +20,37 @@ public final class NetworkFindings {
 
     private NetworkFindings() {}
 
-    public static List<Finding> of(NetworkState network) {
+    /** Adds the findings to a verdict. A failed route comes before its effects, and replaces the advice to start running nodes. */
+    public static Verdict addTo(Verdict verdict, NetworkState network) {
+        List<Finding> findings = of(network);
+        boolean hasFault = findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.NETWORK_FAULT);
+        for (Finding finding : verdict.findings()) {
+            boolean isExplained = hasFault
+                    && finding.kind() == Finding.Kind.NODE_DOWN
+                    && finding.nodes().stream().allMatch(network.routes()::isRunning);
+            findings.add(isExplained ? fencedButRunning(finding) : finding);
+        }
+        return new Verdict(
+                        verdict.status(),
+                        verdict.nodes(),
+                        verdict.partitions(),
+                        List.of(),
+                        verdict.unavailable(),
+                        verdict.storage())
+                .with(findings);
+    }
+
+    private static Finding fencedButRunning(Finding down) {
+        return new Finding(
+                down.severity(),
+                down.kind(),
+                "Running, but fenced until the network is repaired: " + Wording.nodes(down.nodes()) + ".",
+                "",
+                down.nodes(),
+                List.of());
+    }
+
+    static List<Finding> of(NetworkState network) {
         List<Finding> findings = new ArrayList<>();
         routes(network.routes().faults()).ifPresent(findings::add);
         findings.addAll(clocks(network));

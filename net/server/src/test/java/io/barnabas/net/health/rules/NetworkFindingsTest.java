@@ -44,4 +44,27 @@ class NetworkFindingsTest {
         assertThat(onNode3(Route.GOOD, -3 * HOUR_MS, -3 * HOUR_MS + 1))
                 .containsExactly("The clock of node 3 is 3 h ahead of that of node 1.");
     }
+
+    @Test
+    void nobodyIsToldToStartARunningNode() {
+        Route blocked = new Route(GOOD, BAD, GOOD);
+        RouteTable routes = new RouteTable(3, Set.of(1, 2, 3), Map.of(3, Map.of(2, blocked), 1, Map.of(2, blocked)));
+        Finding down = new Finding(Severity.DEGRADED, Finding.Kind.NODE_DOWN, "Down.", "Start", List.of(2), List.of());
+        Verdict verdict = new Verdict(
+                Severity.DEGRADED,
+                new Verdict.Nodes(3, 2, 1, 0),
+                new Verdict.Partitions(0, 0, 0, 0, 0),
+                List.of(down),
+                List.of(),
+                null);
+
+        assertThat(NetworkFindings.addTo(verdict, NetworkState.UNKNOWN)).isEqualTo(verdict);
+        assertThat(NetworkFindings.addTo(verdict, new NetworkState(routes, Map.of(), Set.of(), true))
+                        .findings())
+                .extracting(Finding::line)
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("The network has a fault"),
+                        second -> assertThat(second)
+                                .isEqualTo("Running, but fenced until the network is repaired: node 2."));
+    }
 }
