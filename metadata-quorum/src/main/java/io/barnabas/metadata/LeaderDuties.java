@@ -70,8 +70,7 @@ final class LeaderDuties implements AutoCloseable {
 
     private CompletableFuture<?> invitation = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> steppingDown = CompletableFuture.completedFuture(null);
-    private volatile long roundTripMs;
-    private volatile boolean mayLead = true;
+    private volatile QuorumNetwork network = QuorumNetwork.GOOD;
 
     /**
      * Creates duties that begin with {@link #start}.
@@ -97,12 +96,8 @@ final class LeaderDuties implements AutoCloseable {
     }
 
     /** See {@link MetadataQuorum#setNetwork}. */
-    void setNetwork(long longestRoundTripMs, boolean isFitToLead, Set<Integer> reachedByOthers) {
-        roundTripMs = longestRoundTripMs;
-        mayLead = isFitToLead;
-        synchronized (liveness) {
-            liveness.setReachedByOthers(reachedByOthers);
-        }
+    void setNetwork(QuorumNetwork changed) {
+        network = changed;
     }
 
     boolean heartbeat(MetadataImage image, int nodeId, long epoch) {
@@ -126,6 +121,7 @@ final class LeaderDuties implements AutoCloseable {
             standOrRest(division);
             settle(division);
             dialAbsentNodes(division);
+            boolean mayLead = network.mayLead();
             if (!mayLead && division.getInfo().isLeader() && steppingDown.isDone()) {
                 steppingDown = quorum.stepDown();
             }
@@ -156,7 +152,7 @@ final class LeaderDuties implements AutoCloseable {
             stored.markComplete();
             catchUpIndex = -1;
         }
-        boolean votes = mayLead
+        boolean votes = network.mayLead()
                 && catchUpIndex < 0
                 && Members.of(division.getRaftConf()).hasVoter(division.getId());
         if (votes == (division == resting)) {
@@ -171,9 +167,12 @@ final class LeaderDuties implements AutoCloseable {
      */
     private void settle(RaftServer.Division division) {
         DivisionInfo info = division.getInfo();
+        if (!network.reachesMajority()) {
+            adaptiveTimeout.excuse(clockMs.getAsLong());
+        }
         int factor = Math.max(
                 adaptiveTimeout.look(clockMs.getAsLong(), info.getCurrentTerm(), info.getLeaderId() != null),
-                adaptiveTimeout.factorFor(roundTripMs));
+                adaptiveTimeout.factorFor(network.roundTripMs()));
         if (((DivisionPropertiesImpl) division.properties()).stretch(factor)) {
             LOG.info(
                     "the election timeouts of the metadata quorum are now {} times the configured"
@@ -200,6 +199,7 @@ final class LeaderDuties implements AutoCloseable {
     private CompletableFuture<?> judge(long term) {
         List<MetadataCommand> commands;
         synchronized (liveness) {
+            liveness.setReachedByOthers(network.reachedByOthers());
             commands = liveness.verdicts(quorum.image(), term, clockMs.getAsLong());
         }
         return CompletableFuture.allOf(commands.stream().map(this::decide).toArray(CompletableFuture<?>[]::new));

@@ -4,7 +4,6 @@ import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -69,14 +68,8 @@ public interface MetadataQuorum extends AutoCloseable {
      */
     CompletableFuture<Void> resignLeadership();
 
-    /**
-     * Tells the quorum about this node's network.
-     *
-     * @param roundTripMs the longest round-trip time to a voter, for which the election timeouts are lengthened
-     * @param mayLead false makes this node step down and stay out of elections, which it still votes in
-     * @param reachedByOthers the nodes that only other voters reach, which this node fences later
-     */
-    default void setNetwork(long roundTripMs, boolean mayLead, Set<Integer> reachedByOthers) {}
+    /** Tells the quorum about this node's network. */
+    default void setNetwork(QuorumNetwork network) {}
 
     @Override
     void close();

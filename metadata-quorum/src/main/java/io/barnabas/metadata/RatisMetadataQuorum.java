@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -408,8 +407,8 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     }
 
     @Override
-    public void setNetwork(long roundTripMs, boolean mayLead, Set<Integer> reachedByOthers) {
-        duties.setNetwork(roundTripMs, mayLead, reachedByOthers);
+    public void setNetwork(QuorumNetwork network) {
+        duties.setNetwork(network);
     }
 
     /** Gives up the leadership without a successor, which would have to receive the whole log first. */

@@ -73,6 +73,15 @@ public final class AdaptiveElectionTimeout {
     }
 
     /**
+     * Notes that this node is cut off, which explains the lack of a leader. It would otherwise return with long timeouts, and
+     * delay the next failover.
+     */
+    public void excuse(long nowMs) {
+        shortReigns = 0;
+        sinceMs = nowMs;
+    }
+
+    /**
      * Returns the least factor on a long route. A heartbeat whose packet is lost twice arrives several round trips late, and
      * the shortest timeout is usually half of the longest. Round trips below a fiftieth of the timeout need nothing.
      */

@@ -98,4 +98,17 @@ class AdaptiveElectionTimeoutTest {
         assertThat(LongStream.of(0, 19, 40, 150, 10_000).mapToInt(usual::factorFor))
                 .containsExactly(1, 1, 2, 3, AdaptiveElectionTimeout.MOST);
     }
+
+    @Test
+    void aNodeThatWasCutOffReturnsWithItsUsualTimeouts() {
+        AdaptiveElectionTimeout cutOff = new AdaptiveElectionTimeout(1_000, 0);
+        cutOff.look(0, 1, true);
+        for (long ms = 60_000; ms < 80_000; ms += 100) {
+            if (ms > 62_000) {
+                cutOff.excuse(ms);
+            }
+            cutOff.look(ms, 1, false);
+        }
+        assertThat(cutOff.look(80_000, 1, true)).isEqualTo(1);
+    }
 }

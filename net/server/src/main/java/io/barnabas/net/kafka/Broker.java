@@ -61,7 +61,7 @@ public interface Broker {
     PartitionReplica.Leadership leaderOf(UUID topicId, int partition);
 
     /**
-     * Whether this node has known no leader of the metadata quorum for longer than an election takes, or has fenced itself. Its view of the
+     * Whether this node has known no leader of the metadata quorum for longer than an election takes, cannot reach it, or has fenced itself. Its view of the
      * cluster is then old, and most likely another node knows better.
      */
     boolean isCutOff();

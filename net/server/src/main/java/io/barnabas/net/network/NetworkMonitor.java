@@ -52,6 +52,7 @@ public final class NetworkMonitor implements Probes, AutoCloseable {
     private volatile Probe common = Probe.getDefaultInstance();
 
     private long tickedNs = System.nanoTime();
+    private long ownEpoch = -1;
     private int calmTicks;
     private boolean isClosed;
 
@@ -86,8 +87,10 @@ public final class NetworkMonitor implements Probes, AutoCloseable {
             return;
         }
         long nowNs = System.nanoTime();
-        calmTicks = nowNs - tickedNs > PAUSE_NS ? 0 : Math.min(calmTicks + 1, SETTLING_TICKS);
+        long epoch = now.node(nodeId).map(NodeInfo::epoch).orElse(-1L);
+        calmTicks = nowNs - tickedNs > PAUSE_NS || epoch != ownEpoch ? 0 : Math.min(calmTicks + 1, SETTLING_TICKS);
         tickedNs = nowNs;
+        ownEpoch = epoch;
         followRegistrations(now);
         Map<Integer, Route> own = new HashMap<>();
         peers.forEach((node, probes) -> own.put(node, probes.route()));
@@ -136,7 +139,6 @@ public final class NetworkMonitor implements Probes, AutoCloseable {
 
     private NetworkState collect(MetadataImage now, Map<Integer, Route> own) {
         boolean isSettled = calmTicks == SETTLING_TICKS;
-        long epoch = now.node(nodeId).map(NodeInfo::epoch).orElse(-1L);
         Map<Integer, Map<Integer, Route>> reports = new HashMap<>(Map.of(nodeId, own));
         Map<Integer, NetworkState.Timing> timings = new HashMap<>();
         Set<Integer> fencedBy = new HashSet<>();
@@ -149,7 +151,7 @@ public final class NetworkMonitor implements Probes, AutoCloseable {
                 reports.put(node, routes);
             });
             probes.timing().ifPresent(timing -> timings.put(node, timing));
-            if (probes.reportsFenced(epoch)) {
+            if (probes.reportsFenced(ownEpoch)) {
                 fencedBy.add(node);
             }
         });

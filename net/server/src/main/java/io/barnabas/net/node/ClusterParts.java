@@ -116,7 +116,11 @@ final class ClusterParts {
                                 node -> quorum.image().node(node).map(NodeInfo::partitionAddress)))
                 .guardedBy(recovery);
         monitor = new NetworkMonitor(
-                config.nodeId(), quorum::image, this::isHeard, Objects.requireNonNull(metadataTransport), transport);
+                config.nodeId(),
+                quorum::image,
+                () -> isEstablished() && isHeard(),
+                Objects.requireNonNull(metadataTransport),
+                transport);
         return new ReplicaLinks(transport);
     }
 
@@ -203,6 +207,13 @@ final class ClusterParts {
             stopSteps.requireStarting();
             membership = member;
         }
+        // Probes begin before the registration, which may need another leader of the quorum.
+        NetworkMonitor probes = Objects.requireNonNull(monitor);
+        stopSteps.add("the probes of the network", probes::close);
+        ScheduledFuture<?> duty = new NetworkDuty(config.nodeId(), probes, quorum, host, member)
+                .duty()
+                .repeatOn(control);
+        stopSteps.add("the checks of the network", () -> duty.cancel(false));
         return member;
     }
 
@@ -218,7 +229,7 @@ final class ClusterParts {
 
     boolean isCutOff() {
         Membership member = membership;
-        return member != null && (member.isCutOff() || member.isWithdrawn());
+        return member != null && member.isBehind();
     }
 
     /** Starts the background tasks of a registered node: the reconciler and the duties. */
@@ -244,8 +255,6 @@ final class ClusterParts {
                 config.log().lagTime(),
                 this::network,
                 System::nanoTime);
-        NetworkMonitor probes = Objects.requireNonNull(monitor);
-        stopSteps.add("the probes of the network", probes::close);
         // The work of these duties grows with the number of partitions, and must not delay heartbeats.
         ScheduledThreadPoolExecutor partitions = context.startDutyThread("partition-duties");
         List<ScheduledFuture<?>> duties = List.of(
@@ -256,9 +265,6 @@ final class ClusterParts {
                 readiness.duty().repeatOn(partitions),
                 isr.duty().repeatOn(partitions),
                 new SetAsideCleaner(broker).duty().repeatOn(context.startDutyThread("set-aside-cleaner")),
-                new NetworkDuty(config.nodeId(), probes, quorum, host, Objects.requireNonNull(membership))
-                        .duty()
-                        .repeatOn(control),
                 topics.duty().repeatOn(control),
                 ClientSecurity.tokenExpiry(config, quorum, context.clock()).repeatOn(control));
         stopSteps.add("the duties", () -> duties.forEach(duty -> duty.cancel(false)));

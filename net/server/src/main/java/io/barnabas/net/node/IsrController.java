@@ -11,6 +11,7 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.network.rules.NetworkState;
+import io.barnabas.net.network.rules.RouteTable;
 import io.barnabas.net.node.rules.IsrChange;
 import io.barnabas.net.node.rules.IsrSchedule;
 import io.barnabas.net.node.rules.PreferredLeaderRule;
@@ -99,8 +100,7 @@ final class IsrController {
         int room = proposing ? 0 : MOST_CHANGES_AT_ONCE;
         List<UUID> changed = host.takeChanged();
         MetadataImage image = quorum.image();
-        Set<UUID> due =
-                schedule.due(image, changed, host::isAlive, network.get().fencedBy(), now);
+        Set<UUID> due = schedule.due(image, changed, host::isAlive, network.get(), now);
         for (UUID id = ended.poll(); id != null; id = ended.poll()) {
             due.add(id);
         }
@@ -190,7 +190,8 @@ final class IsrController {
             // Only a pair or a joint configuration can be stuck without a leader, and neither waits for a fenced node.
             return isPair && hasFailed(id)
                     ? IsrChange.giveWay(image, partition, nodeId)
-                    : IsrChange.alone(partition, nodeId, node -> !image.isLive(node));
+                    : IsrChange.alone(
+                            partition, nodeId, node -> !image.isLive(node) || isSeveredPartner(partition, node));
         }
         IntPredicate isGone = node -> isPair && !image.isLive(node);
         IsrChange step = IsrChange.of(
@@ -200,6 +201,14 @@ final class IsrController {
                         .<IsrChange>map(IsrChange.TransferLeadership::new)
                         .orElse(step)
                 : step;
+    }
+
+    /** Whether the other of two members is behind a failed route, while this node and the learners are a majority of the replicas. */
+    private boolean isSeveredPartner(PartitionInfo partition, int node) {
+        RouteTable routes = network.get().routes();
+        return partition.members().next().isEmpty()
+                && routes.isSevered(node)
+                && routes.replicatesToMajority(partition.replicas());
     }
 
     private boolean hasFailed(UUID id) {

@@ -67,6 +67,8 @@ final class Membership {
     /** Whether this node sends no heartbeats, so that it stays fenced. */
     private volatile boolean isWithdrawn;
 
+    private volatile boolean isLeaderUnreachable;
+
     private long complainedNs = System.nanoTime() - COMPLAIN_EVERY_NS;
 
     Membership(
@@ -295,6 +297,16 @@ final class Membership {
     /** See {@link #setWithdrawn}; from any thread. */
     boolean isWithdrawn() {
         return isWithdrawn;
+    }
+
+    /** Notes whether the route to the leader that this node knows has failed. A node without a vote never forgets its leader. */
+    void setLeaderUnreachable(boolean isUnreachable) {
+        isLeaderUnreachable = isUnreachable;
+    }
+
+    /** Whether other nodes most likely have newer metadata than this one; from any thread. */
+    boolean isBehind() {
+        return isCutOff() || isWithdrawn || isLeaderUnreachable;
     }
 
     private boolean isLed() {

@@ -3,6 +3,7 @@ package io.barnabas.net.node;
 import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.QuorumNetwork;
 import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.net.network.NetworkMonitor;
 import io.barnabas.net.network.rules.NetworkState;
@@ -61,7 +62,10 @@ final class NetworkDuty {
             withdrawIfIsolated(network.routes(), voters);
             transferIfOutdone(
                     status.leader() == nodeId && !membership.isWithdrawn()
-                            ? network.routes().betterQuorumLeader(voters)
+                            ? network.routes()
+                                    .betterQuorumLeader(voters.stream()
+                                            .filter(this::isNotWithdrawn)
+                                            .toList())
                             : Optional.empty());
         }
         Map<Integer, Long> roundTripsMs = new HashMap<>();
@@ -72,7 +76,19 @@ final class NetworkDuty {
                 .mapToLong(voter -> roundTripsMs.getOrDefault(voter, 0L))
                 .max()
                 .orElse(0);
-        quorum.setNetwork(toVoters, !membership.isWithdrawn(), network.routes().reachedOnlyByOthers(voters));
+        RouteTable routes = network.routes();
+        boolean isSettled = network.isSettled();
+        membership.setLeaderUnreachable(isSettled && status.leader() >= 0 && !routes.mayReach(status.leader()));
+        quorum.setNetwork(new QuorumNetwork(
+                toVoters,
+                !membership.isWithdrawn(),
+                !isSettled || routes.mayReachMajority(voters),
+                routes.reachedOnlyByOthers(voters)));
+    }
+
+    /** A voter that has fenced itself would step down at once. */
+    private boolean isNotWithdrawn(int voter) {
+        return quorum.image().isLive(voter);
     }
 
     private void logFaults(RouteTable routes) {

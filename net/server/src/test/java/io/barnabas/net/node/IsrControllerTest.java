@@ -12,6 +12,8 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.net.kafka.testing.FakeQuorum;
 import io.barnabas.net.network.rules.NetworkState;
+import io.barnabas.net.network.rules.Route;
+import io.barnabas.net.network.rules.RouteState;
 import io.barnabas.net.network.rules.RouteTable;
 import io.barnabas.net.node.settings.NodeConfig.LeaderBalance;
 import java.io.IOException;
@@ -167,6 +169,30 @@ class IsrControllerTest {
 
         assertThat(membersOfFirst().next()).isEmpty();
         assertThat(withVoters(1, 2, 3)).isEqualTo(1);
+    }
+
+    @Test
+    void aMemberOfAPairGoesOnWithTheLearnerWhenTheRouteToItsLeaderFails() {
+        quorum.apply(new MetadataCommand.CreateTopic(TOPIC, "orders", -1, -1, List.of(List.of(2, 1, 3)), Map.of()));
+        for (MembersChange.Kind kind : List.of(MembersChange.Kind.BEGIN, MembersChange.Kind.END)) {
+            List<Integer> nodes = kind == MembersChange.Kind.BEGIN ? List.of(2, 1) : List.of();
+            quorum.apply(new MetadataCommand.ChangeMembers(
+                    List.of(new MembersChange(TOPIC, 0, membersOfFirst().generation(), kind, nodes))));
+        }
+        Route cut = new Route(RouteState.GOOD, RouteState.BAD, RouteState.GOOD);
+
+        network = withRoutes(Map.of(2, cut, 3, cut));
+        run(Duration.ofSeconds(1));
+        assertThat(withVoters(1, 2)).as("this node is the one with the fault").isEqualTo(1);
+
+        network = withRoutes(Map.of(2, cut));
+        run(duty.pause());
+        assertThat(withVoters(1)).isEqualTo(1);
+    }
+
+    private static NetworkState withRoutes(Map<Integer, Route> own) {
+        return new NetworkState(
+                new RouteTable(1, Set.of(1, 2, 3), Map.of(1, own, 3, Map.of())), Map.of(), Set.of(), true);
     }
 
     private PartitionMembers membersOfFirst() {

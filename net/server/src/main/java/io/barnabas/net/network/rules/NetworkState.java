@@ -9,7 +9,7 @@ import java.util.Set;
  * @param timings the measurements of the nodes that answer probes
  * @param fencedBy the nodes that are not fenced, and say that this node is. A node that is cut off from the metadata leader
  *     cannot see that in its own metadata
- * @param isSettled false just after a start or a pause of this node, while the reports of the others are about that
+ * @param isSettled false just after a registration or a pause of this node, while the reports of the others are about that
  */
 public record NetworkState(RouteTable routes, Map<Integer, Timing> timings, Set<Integer> fencedBy, boolean isSettled) {
 

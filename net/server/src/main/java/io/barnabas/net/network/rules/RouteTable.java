@@ -84,9 +84,7 @@ public record RouteTable(int self, Set<Integer> nodes, Map<Integer, Map<Integer,
      * more. So each transfer is an improvement, and none is undone while the routes stay as they are.
      */
     public Optional<Integer> betterQuorumLeader(Collection<Integer> voters) {
-        List<Integer> reached = nodes.stream()
-                .filter(node -> between(self, node, Route::forMetadata) != BAD)
-                .toList();
+        List<Integer> reached = nodes.stream().filter(this::mayReach).toList();
         return voters.stream()
                 .sorted()
                 .filter(voter -> voter != self && reports.containsKey(voter))
@@ -99,15 +97,30 @@ public record RouteTable(int self, Set<Integer> nodes, Map<Integer, Map<Integer,
                 .findFirst();
     }
 
-    /** Returns the nodes with which another voter can exchange metadata, while this node may be unable to. */
+    /** Returns the nodes with which this node may be unable to exchange metadata, while another voter may be able to. */
     public Set<Integer> reachedOnlyByOthers(Collection<Integer> voters) {
         return nodes.stream()
                 .filter(node -> between(self, node, Route::forMetadata) != GOOD)
                 .filter(node -> voters.stream()
-                        .anyMatch(voter -> voter != node
+                        .anyMatch(voter -> !voter.equals(node)
                                 && reports.containsKey(voter)
-                                && between(voter, node, Route::forMetadata) == GOOD))
+                                && between(voter, node, Route::forMetadata) != BAD))
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether nothing speaks against this node's ability to exchange metadata with another. */
+    public boolean mayReach(int node) {
+        return between(self, node, Route::forMetadata) != BAD;
+    }
+
+    /** Whether {@link #mayReach} holds for a majority of the voters, or they are unknown. */
+    public boolean mayReachMajority(Collection<Integer> voters) {
+        return voters.isEmpty() || isMajority(voters, this::mayReach);
+    }
+
+    /** Whether this node has shown that it can replicate to a majority of a partition's replicas. */
+    public boolean replicatesToMajority(Collection<Integer> replicas) {
+        return isMajority(replicas, replica -> between(self, replica, Route::forReplication) == GOOD);
     }
 
     /** Whether nothing speaks against a node's ability to replicate to a majority of a partition's voters. */
@@ -141,12 +154,16 @@ public record RouteTable(int self, Set<Integer> nodes, Map<Integer, Map<Integer,
 
     /** Returns the running nodes with which this one cannot exchange records. */
     public Set<Integer> severed() {
-        return nodes.stream()
-                .filter(node -> between(self, node, Route::forReplication) == BAD && isRunning(node))
-                .collect(Collectors.toSet());
+        return nodes.stream().filter(this::isSevered).collect(Collectors.toSet());
     }
 
-    private boolean isRunning(int node) {
+    /** Whether a node is among those that are {@link #severed}. */
+    public boolean isSevered(int node) {
+        return between(self, node, Route::forReplication) == BAD && isRunning(node);
+    }
+
+    /** Whether a node answers the probes of any node. */
+    public boolean isRunning(int node) {
         return node == self || nodes.contains(node) && reports.keySet().stream().anyMatch(from -> hears(from, node));
     }
 

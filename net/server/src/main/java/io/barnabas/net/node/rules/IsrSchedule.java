@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.net.network.rules.NetworkState;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -35,7 +36,8 @@ public final class IsrSchedule {
     static final long SWEEP_EVERY_NS = 60_000_000_000L;
 
     /** All that decisions about a partition read of a node. */
-    private record NodeState(boolean isLive, boolean isHeard, boolean isDrained, boolean fencesThis) {}
+    private record NodeState(
+            boolean isLive, boolean isHeard, boolean isDrained, boolean fencesThis, boolean isSevered) {}
 
     private record Deadline(long atNs, UUID partitionId) {}
 
@@ -63,10 +65,9 @@ public final class IsrSchedule {
      *
      * @param changed the partitions whose replicas here have changed since the last call
      * @param isHeard whether this node's replicas hear a node
-     * @param fencedBy the nodes that say that this one is fenced
      */
     public Set<UUID> due(
-            MetadataImage image, Collection<UUID> changed, IntPredicate isHeard, Set<Integer> fencedBy, long nowNs) {
+            MetadataImage image, Collection<UUID> changed, IntPredicate isHeard, NetworkState network, long nowNs) {
         Set<UUID> due = new LinkedHashSet<>(changed);
         due.addAll(changedBefore);
         changedBefore = changed;
@@ -75,7 +76,7 @@ public final class IsrSchedule {
         while (!deadlines.isEmpty() && nowNs - deadlines.peek().atNs() > 0) {
             due.add(deadlines.remove().partitionId());
         }
-        Set<Integer> changedNodes = changedNodes(image, isHeard, fencedBy);
+        Set<Integer> changedNodes = changedNodes(image, isHeard, network);
         if (nowNs - sweptNs >= SWEEP_EVERY_NS) {
             sweptNs = nowNs;
             changedNodes.add(nodeId);
@@ -92,12 +93,17 @@ public final class IsrSchedule {
                 && (partition.leader() == nodeId || IsrChange.mayBeStuck(partition.members()));
     }
 
-    private Set<Integer> changedNodes(MetadataImage image, IntPredicate isHeard, Set<Integer> fencedBy) {
+    private Set<Integer> changedNodes(MetadataImage image, IntPredicate isHeard, NetworkState network) {
+        Set<Integer> severed = network.routes().severed();
         Set<Integer> changed = new HashSet<>();
         for (NodeInfo node : image.nodes().values()) {
             int id = node.id();
             NodeState state = new NodeState(
-                    !node.fenced(), isHeard.test(id), NodeOverrides.isDrained(image, id), fencedBy.contains(id));
+                    !node.fenced(),
+                    isHeard.test(id),
+                    NodeOverrides.isDrained(image, id),
+                    network.fencedBy().contains(id),
+                    severed.contains(id));
             if (!state.equals(nodes.put(id, state))) {
                 changed.add(id);
             }
