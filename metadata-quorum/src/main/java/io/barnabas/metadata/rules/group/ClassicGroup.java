@@ -141,6 +141,7 @@ final class ClassicGroup implements Group {
             }
             case STABLE -> {
                 rebalance.hasSynced(member);
+                rebalance.heardOf(member, turn.nowMs());
                 turn.answer(ticket, rebalance.synced(member));
             }
         }

@@ -113,6 +113,7 @@ final class ClassicJoin {
             roster.rejoin(member, request, ticket, turn);
             rebalance.prepareOrComplete(turn);
         } else {
+            rebalance.heardOf(member, turn.nowMs());
             turn.answer(ticket, rebalance.joined(memberId, false));
         }
     }
