@@ -313,6 +313,8 @@ class RouterTest {
                 asked.removeIf(name -> name.matches(OF_REMOTE_STORAGE));
                 // A cluster that has links has these too; LinkMetricsTest checks their names.
                 asked.removeIf(name -> name.startsWith("barnabas_link_"));
+                // A node that has peers has these too; NetworkMetricsTest checks their names.
+                asked.removeIf(name -> name.startsWith("barnabas_peer_"));
                 assertThat(names).as(file).containsAll(asked).noneMatch(name -> name.matches(OF_REMOTE_STORAGE));
             }
             // Those that Strimzi's alerts for Kafka and its exporter ask for.

@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.transaction.Producer;
 import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
+import io.barnabas.net.network.rules.RouteState;
 import io.barnabas.net.proto.ClientQuestion;
 import io.barnabas.net.proto.EndedTransactionMessage;
 import io.barnabas.net.proto.JoinAnswer;
@@ -19,6 +20,9 @@ import io.barnabas.net.proto.MarkersQuestion;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import io.barnabas.net.proto.PeerQuery;
+import io.barnabas.net.proto.Probe;
+import io.barnabas.net.proto.RelayQuestion;
+import io.barnabas.net.proto.RouteMessage;
 import io.barnabas.net.proto.TransactionAnswer;
 import io.barnabas.net.proto.UntoldMessage;
 import io.barnabas.net.testing.GoldenBytes;
@@ -144,9 +148,29 @@ class GoldenQuestionsTest {
                         .putSettings("b", "c")
                         .addWithheld("d")
                         .build());
+        add(
+                "Relay",
+                PeerQuery.newBuilder()
+                        .setRelay(RelayQuestion.newBuilder()
+                                .setNode(2)
+                                .setQuery(ByteString.copyFromUtf8("q"))
+                                .setTimeoutMs(9))
+                        .build());
+        add(
+                "Probe",
+                Probe.newBuilder()
+                        .addRoutes(RouteMessage.newBuilder()
+                                .setNode(2)
+                                .setMetadata(RouteState.DOUBTFUL.ordinal())
+                                .setReplication(RouteState.BAD.ordinal())
+                                .setLargePackets(RouteState.BAD.ordinal()))
+                        .setClockMs(7)
+                        .setFencedEpoch(0)
+                        .setPadding(ByteString.copyFromUtf8("p"))
+                        .build());
         GoldenBytes.hold(getClass(), "questions.txt", samples);
         assertThat(PeerQuery.getDescriptor().getFields())
                 .as("questions that nodes ask; each has a golden one")
-                .hasSize(5);
+                .hasSize(6);
     }
 }

@@ -184,6 +184,11 @@ class GoldenFramesTest {
                 whole(FrameType.QUESTION, 9L, "question"),
                 Frames.question(HEAP, 9, utf8("question")),
                 frame -> List.of(frame.number8(), text(frame)));
+        add(
+                "Probe",
+                whole(FrameType.PROBE, 9L, "probe"),
+                Frames.probe(HEAP, 9, utf8("probe")),
+                frame -> List.of(frame.number8(), text(frame)));
         GoldenBytes.hold(getClass(), "frames.txt", samples);
         assertThat(samples.stream().map(sample -> sample.written()[4]).distinct())
                 .as("frames of all types")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.log.AppendRefusal;
 import io.barnabas.log.RecordValidator;
 import io.barnabas.net.clock.ClusterClock;
+import io.barnabas.net.clock.rules.NodeClocks;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,8 @@ class ClusterTimestampTest {
         RecordValidator batch = new ClusterTimestamp(clock, _ -> RecordValidator.NONE);
 
         assertThat(batch.isAccepted()).isTrue();
+        // The estimate combines two clocks, which are rounded and are not read at the same moment.
         assertThat(batch.appendTimeMs(System.currentTimeMillis()))
-                .isBetween(theirsMs, theirsMs + ClusterClock.elapsedMs() - sentMs);
+                .isBetween(theirsMs, theirsMs + ClusterClock.elapsedMs() - sentMs + NodeClocks.TOLERANCE_MS);
     }
 }
