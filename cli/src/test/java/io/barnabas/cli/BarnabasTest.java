@@ -180,7 +180,8 @@ class BarnabasTest {
                     .as(line)
                     .singleElement()
                     .asString()
-                    .contains(address, "barnabas quorum bootstrap --local 3", "--bootstrap-server");
+                    .contains(address, "--bootstrap-server")
+                    .doesNotContain("quorum bootstrap");
         }
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(8));
     }
