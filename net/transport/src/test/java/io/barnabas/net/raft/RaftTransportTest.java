@@ -82,6 +82,9 @@ class RaftTransportTest {
                 directory,
                 3,
                 raft -> {
+                    // Hundreds of tiny segments are synced, and the leader must outlast that with one follower.
+                    RaftServerConfigKeys.Rpc.setTimeoutMin(raft, TimeDuration.valueOf(3, TimeUnit.SECONDS));
+                    RaftServerConfigKeys.Rpc.setTimeoutMax(raft, TimeDuration.valueOf(4, TimeUnit.SECONDS));
                     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(raft, true);
                     RaftServerConfigKeys.Log.setPurgeGap(raft, 1);
                     RaftServerConfigKeys.Log.setSegmentSizeMax(raft, SizeInBytes.valueOf("4KB"));
