@@ -135,6 +135,8 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
     }
 
     void checkChanges() throws Exception {
+        // A fetch just after a topic is created again may take it for a diverged one, which would hold all deletions.
+        standby.succeed("link pause sync");
         standby.create("sync-own", 1);
         commit(standby, "sync-local", Map.of(ORDERS, 1L));
         source.create("sync-own", 1);
@@ -149,7 +151,7 @@ record SynchronizationSteps(TestCluster source, TestCluster standby, Path direct
         commit(source, "sync-reader", Map.of(ORDERS, 1L, AGAIN, 0L));
         source.admin().deleteConsumerGroups(List.of("sync-ahead")).all().get();
         source.succeed("acl remove sync-anna write topic:sync-orders");
-        restartRounds();
+        standby.succeed("link resume sync");
 
         eventually(() -> {
             assertThat(offsets(standby, "sync-reader")).isEqualTo(Map.of(ORDERS, 1L, AGAIN, 4L, GONE, 2L));
