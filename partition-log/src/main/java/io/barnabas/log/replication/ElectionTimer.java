@@ -121,7 +121,8 @@ final class ElectionTimer {
         int lately = nowNs - yieldsUntilNs < STALL_MEMORY_NS ? stalls : 0;
         boolean isBusy = nowNs - driver.ticker().committedNs() < StallRule.STALL_TIMEOUTS * timeoutNs;
         boolean isStalled = driver.leader().waitedNs(nowNs) / timeoutNs
-                >= StallRule.stallTimeouts(!network.severed().isEmpty(), isBusy, lately);
+                >= StallRule.stallTimeouts(
+                        StallRule.hasFailedRoute(driver.members(), network.severed()), isBusy, lately);
         if (StallRule.stepsDown(driver.state(), isStalled, network.isFenced(), this::peer)) {
             stalls = lately + 1;
             LOG.warn("{}: resigning as leader because its records do not reach enough replicas", replica);

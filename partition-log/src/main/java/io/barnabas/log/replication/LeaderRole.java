@@ -11,6 +11,7 @@ import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaState;
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
+import io.barnabas.log.replication.rules.StallRule;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.SequenceCheck;
@@ -145,7 +146,9 @@ final class LeaderRole {
 
     /** Whether a failed route may be the reason why the leader does not serve yet. */
     private boolean awaitsRoutes(LeaderTerm term) {
-        return !term.isServing() && !environment.network().get().severed().isEmpty();
+        return !term.isServing()
+                && StallRule.hasFailedRoute(
+                        driver.members(), environment.network().get().severed());
     }
 
     /** Notes that nothing was outstanding until now, while no ticks came. */

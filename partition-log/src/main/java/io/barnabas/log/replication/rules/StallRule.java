@@ -1,6 +1,7 @@
 package io.barnabas.log.replication.rules;
 
 import io.barnabas.log.replication.rules.ReplicaState.Leading;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -32,7 +33,13 @@ public final class StallRule {
         return hasFailedRoute ? STALL_TIMEOUTS : (isBusy ? BUSY_TIMEOUTS : STALL_TIMEOUTS) << Math.min(stalls, 10);
     }
 
-    /** What a leader knows about the node of a member. */
+    /** Whether a failed route concerns a partition. A route to a node without a replica says nothing about its commits. */
+    public static boolean hasFailedRoute(Members members, Set<Integer> severedNodes) {
+        return !severedNodes.isEmpty()
+                && members.all().stream().anyMatch(member -> severedNodes.contains(member.node()));
+    }
+
+    /** The state of a member's node, as the leader knows it. */
     public enum Peer {
         /** The leader's own node, or another that is heard and can store records. */
         WORKS,
