@@ -18,7 +18,7 @@ final class CoordinatedIds {
     /** So many that a client has long ended when its id is used again. */
     private static final int CANDIDATES = 500;
 
-    private static final int ATTEMPTS = 120;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     private CoordinatedIds() {}
@@ -34,7 +34,8 @@ final class CoordinatedIds {
                 .setCoordinatorKeys(
                         IntStream.range(0, CANDIDATES).mapToObj(i -> prefix + i).toList());
         String problem = "";
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
+        while (System.nanoTime() - deadlineNs < 0) {
             try (NodeConnection node = new NodeConnection(nodes.getFirst())) {
                 Map<Integer, List<String>> byNode = new TreeMap<>();
                 node.ask(new FindCoordinatorRequest.Builder(request), FindCoordinatorResponse.class)
