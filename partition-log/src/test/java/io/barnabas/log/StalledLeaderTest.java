@@ -89,7 +89,7 @@ class StalledLeaderTest {
     }
 
     @Test
-    void aLeaderThatNobodyCanReplaceGoesOnServingReads() throws Exception {
+    void aLeaderThatCannotBeReplacedKeepsServingReads() throws Exception {
         hosts.stop(others.iterator().next());
         CompletableFuture<AppendOutcome> pending = append(leader, "b");
         await().atMost(TIMEOUT)

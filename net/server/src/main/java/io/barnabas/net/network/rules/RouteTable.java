@@ -140,7 +140,7 @@ public record RouteTable(int self, Set<Integer> nodes, Map<Integer, Map<Integer,
                 .findFirst();
     }
 
-    /** Returns the routes that have failed, except those to nodes that nobody reaches. */
+    /** Returns the routes that have failed, except those to nodes that no node reaches. */
     public List<Fault> faults() {
         List<Fault> faults = new ArrayList<>();
         new TreeMap<>(reports)

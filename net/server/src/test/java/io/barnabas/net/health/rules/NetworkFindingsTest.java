@@ -46,7 +46,7 @@ class NetworkFindingsTest {
     }
 
     @Test
-    void nobodyIsToldToStartARunningNode() {
+    void statusDoesNotAdviseStartingARunningNode() {
         Route blocked = new Route(GOOD, BAD, GOOD);
         RouteTable routes = new RouteTable(3, Set.of(1, 2, 3), Map.of(3, Map.of(2, blocked), 1, Map.of(2, blocked)));
         Finding down = new Finding(Severity.DEGRADED, Finding.Kind.NODE_DOWN, "Down.", "Start", List.of(2), List.of());

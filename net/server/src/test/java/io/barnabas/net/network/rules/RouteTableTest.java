@@ -118,7 +118,7 @@ class RouteTableTest {
     }
 
     @Test
-    void aFaultOfAllRoutesIsolatesNobody() {
+    void aFaultOfAllRoutesIsolatesNoNode() {
         NODES.forEach(from -> NODES.stream().filter(to -> !to.equals(from)).forEach(to -> fail(from, to, NO_LARGE)));
         assertThat(isolated()).isEmpty();
     }
