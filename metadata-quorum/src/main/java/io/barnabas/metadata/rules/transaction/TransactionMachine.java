@@ -55,7 +55,8 @@ public final class TransactionMachine {
     private long loadedMs;
     private boolean isTimeKnown = true;
 
-    private record Deadline(long atMs, Transaction transaction) {}
+    /** A deadline is postponed if it has passed while the time was unknown. */
+    private record Deadline(long atMs, Transaction transaction, boolean isPostponed) {}
 
     /**
      * Creates a shard without transactions.
@@ -503,6 +504,12 @@ public final class TransactionMachine {
 
     /** While the time is unknown, stored timestamps prove no age, so timeouts count from the loading at the earliest. */
     public void setTimeKnown(boolean isKnown) {
+        if (isKnown && !isTimeKnown) {
+            for (Deadline deadline :
+                    byTime.stream().filter(Deadline::isPostponed).toList()) {
+                setDeadline(deadline.transaction(), loadedMs, false);
+            }
+        }
         isTimeKnown = isKnown;
     }
 
@@ -519,7 +526,7 @@ public final class TransactionMachine {
             if (transaction.phase().isEnding()) {
                 refuseLate(transaction, out);
             } else if (!isTimeKnown && nowMs < certainMs) {
-                setDeadline(transaction, certainMs);
+                setDeadline(transaction, certainMs, true);
             } else if (isOngoing) {
                 abortFromOutside(transaction, out);
             } else {
@@ -562,16 +569,16 @@ public final class TransactionMachine {
                         : transaction.waiting().getFirst().sinceMs() + TIMEOUT_MS;
             case EMPTY, COMPLETE_COMMIT, COMPLETE_ABORT -> state.changedMs() + settings.idExpirationMs();
         };
-        setDeadline(transaction, atMs);
+        setDeadline(transaction, atMs, false);
     }
 
-    private void setDeadline(Transaction transaction, long atMs) {
+    private void setDeadline(Transaction transaction, long atMs, boolean isPostponed) {
         Deadline before = deadlines.remove(transaction.id());
         if (before != null) {
             byTime.remove(before);
         }
         if (atMs != Long.MAX_VALUE) {
-            Deadline next = new Deadline(atMs, transaction);
+            Deadline next = new Deadline(atMs, transaction, isPostponed);
             deadlines.put(transaction.id(), next);
             byTime.add(next);
         }

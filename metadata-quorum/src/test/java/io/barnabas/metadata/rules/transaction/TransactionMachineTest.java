@@ -283,6 +283,24 @@ class TransactionMachineTest {
     }
 
     @Test
+    void whatWasDueWhileTheTimeWasUnknownIsDoneOnceItIsKnown() {
+        begin("idle");
+        add("t", begin("t"), ONE);
+        reloadAt(nowMs + 50_000_000);
+        add("young", begin("young"), ONE);
+        machine.setTimeKnown(false);
+        pass(1);
+        assertThat(endings).isEmpty();
+
+        machine.setTimeKnown(true);
+        pass(1);
+        assertThat(endings).hasSize(1);
+        assertThat(phase("t")).isEqualTo(TransactionPhase.PREPARE_ABORT);
+        assertThat(phase("young")).isEqualTo(TransactionPhase.ONGOING);
+        assertThat(records).contains(new TransactionRecord.Forgotten("idle"));
+    }
+
+    @Test
     void aTransactionThatBeganInTheFutureStillTimesOut() {
         nowMs += 50_000_000;
         add("t", begin("t"), ONE);

@@ -94,9 +94,10 @@ class ReleaseDataTest {
         cluster = Map.of("bootstrap.servers", "127.0.0.1:" + ports.getFirst());
         try (Node node = Node.start(config);
                 Admin admin = Admin.create(cluster)) {
+            // First, because the sessions of the members expire.
+            groupsAreThere(admin);
             recordsAreThere();
             transactionsAreAsTheyWere(admin);
-            groupsAreThere(admin);
             settingsAreThere(admin);
             rightsHold(sasl);
         }
