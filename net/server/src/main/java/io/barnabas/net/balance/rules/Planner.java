@@ -75,13 +75,7 @@ public final class Planner {
         for (Host host : layout.hosts()) {
             boolean hasReplicas = host.load(Measure.REPLICAS) > 0;
             if (host.state == NodeState.AWAY && hasReplicas && heals) {
-                long leftMs =
-                        picture.settings().healAfterMs() - picture.awayMs().getOrDefault(host.id, 0L);
-                obstacles.add(
-                        Reason.HEAL,
-                        Kind.WAITING,
-                        "Node " + host.id + " is down. Unless it returns, its replicas are rebuilt on other nodes in "
-                                + inWords(leftMs) + " (balance.heal.after.ms)");
+                obstacles.add(Reason.HEAL, Kind.WAITING, outlook(host));
             } else if (host.state == NodeState.DECOMMISSIONED && picture.image().isLive(host.id)) {
                 obstacles.add(
                         Reason.DECOMMISSION,
@@ -99,6 +93,19 @@ public final class Planner {
         }
     }
 
+    /** Says what becomes of the replicas of a fenced node. It may be running behind a fault of the network. */
+    private String outlook(Host away) {
+        boolean hasTarget = layout.partitions.stream()
+                .anyMatch(partition ->
+                        partition.isOn(away) && !layout.open.stream().allMatch(partition::isOn));
+        long leftMs = picture.settings().healAfterMs() - picture.awayMs().getOrDefault(away.id, 0L);
+        return hasTarget
+                ? "Unless node " + away.id + " returns, its replicas are rebuilt on other nodes in " + inWords(leftMs)
+                        + " (balance.heal.after.ms)"
+                : "No other node can take the replicas of node " + away.id
+                        + ". If it will not return, add a node with 'barnabas start --join'";
+    }
+
     /** Returns why the nodes are not evened out now. A restart or a rolling upgrade must move nothing. */
     private Optional<String> reasonToWait() {
         for (Host host : layout.hosts()) {
@@ -108,7 +115,7 @@ public final class Planner {
                 return Optional.of("Balancing is waiting for node " + host.id + ", which "
                         + (isBehind
                                 ? "is catching up"
-                                : host.state == NodeState.AWAY ? "is down" : "does not report its disks"));
+                                : host.state == NodeState.AWAY ? "is fenced" : "does not report its disks"));
             }
         }
         long leftMs = picture.settings().intervalMs() - picture.stableMs();

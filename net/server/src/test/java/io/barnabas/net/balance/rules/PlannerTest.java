@@ -91,7 +91,7 @@ class PlannerTest {
             cluster.kill(node);
             assertThat(cluster.after(HEAL_AFTER_MS - 1).settle()).isEmpty();
             assertThat(obstacles(Obstacle.Kind.WAITING).getFirst())
-                    .contains("Node " + node + " is down", "in 1 second");
+                    .contains("Unless node " + node + " returns", "in 1 second");
             cluster.restart(node);
             assertThat(cluster.after(60_000).settle()).isEmpty();
         }
@@ -118,6 +118,9 @@ class PlannerTest {
     void threeNodesHealWhenAFourthJoins() {
         cluster.nodes(1, 2, 3).topic("a", 2, 3, () -> ONE_GB);
         cluster.kill(3);
+        assertThat(cluster.after(1_000).settle()).isEmpty();
+        assertThat(obstacles(Obstacle.Kind.WAITING).getFirst())
+                .startsWith("No other node can take the replicas of node 3.");
         assertThat(cluster.after(HOUR_MS).settle()).isEmpty();
         assertThat(obstacles(Obstacle.Kind.BLOCKED))
                 .singleElement()
@@ -260,7 +263,7 @@ class PlannerTest {
 
     @Test
     void aPreviewPromisesHealingOnlyInAModeThatHeals() {
-        cluster.nodes(1, 2, 3).topic("a", 1, 3, () -> ONE_GB);
+        cluster.nodes(1, 2, 3, 4).topic("a", 4, 3, () -> ONE_GB);
         cluster.kill(3);
         assertThat(Planner.plan(cluster.picture().with(cluster.image, true)).obstacles())
                 .anyMatch(obstacle -> obstacle.text().contains("are rebuilt"));
