@@ -15,10 +15,12 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -206,6 +208,36 @@ class JournalTest {
         assertThat(hosts.host(NODE).remains(partition).get()).contains(new LogRemains(0, 3, 0));
         hosts.recover(NODE, partition);
         assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    /** Each letter is a batch that has reached the disk, 0 is one that is still zeros, and - begins a segment after a missing one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a0c", "0bc", "00c", "0b0", "-bc", "a-c", "--c"})
+    void aRecoveryFillsTheHolesOfSegmentsFromTheJournal(String onDisk) throws Exception {
+        byte[] whole = Files.readAllBytes(logOf(partition).resolve(segmentName(0)));
+        int size = Batches.of("a").remaining();
+        Path log = Files.createDirectories(losePower(hosts, partition));
+        int base = 0;
+        for (int i = 0; i < onDisk.length(); i++) {
+            if (onDisk.charAt(i) == '-') {
+                base = i + 1;
+            } else {
+                byte[] batch =
+                        onDisk.charAt(i) == '0' ? new byte[size] : Arrays.copyOfRange(whole, i * size, (i + 1) * size);
+                Files.write(
+                        log.resolve(segmentName(base)), batch, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            }
+        }
+        TestFolders.delete(journal().resolveSibling("replicas"));
+        hosts.start(NODE);
+
+        assertThat(hosts.host(NODE).remains(partition).get()).contains(new LogRemains(0, 3, 0));
+        hosts.recover(NODE, partition);
+        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    private static String segmentName(int base) {
+        return String.format(Locale.ROOT, "%020d.log", base);
     }
 
     @Test

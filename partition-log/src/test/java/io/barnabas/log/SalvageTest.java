@@ -8,6 +8,7 @@ import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.LogSalvage;
 import io.barnabas.log.segment.LogSurvey;
 import io.barnabas.log.segment.SegmentFiles;
+import io.barnabas.log.segment.SpareBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -145,8 +146,8 @@ class SalvageTest {
         Files.write(last, bytes);
         long damaged = baseOf(last.getFileName().toString()) + 1;
 
-        LogRemains remains = LogSurvey.run(SegmentFiles.direct(), log, 0);
-        LogSalvage.Outcome outcome = LogSalvage.run(SegmentFiles.direct(), log, 0, 0);
+        LogRemains remains = LogSurvey.run(SegmentFiles.direct(), log, 0, SpareBatches.NONE);
+        LogSalvage.Outcome outcome = LogSalvage.run(SegmentFiles.direct(), log, 0, 0, SpareBatches.NONE);
 
         assertThat(remains.endOffset()).isEqualTo(all.size());
         assertThat(remains.lostOffsets()).isOne();

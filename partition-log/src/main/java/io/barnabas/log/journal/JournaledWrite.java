@@ -3,6 +3,7 @@ package io.barnabas.log.journal;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.segment.Pending;
 import io.barnabas.log.segment.SegmentLog;
+import io.barnabas.log.segment.SpareBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -57,6 +58,19 @@ public record JournaledWrite(long from, long to, Batches batches) {
             }
         }
         return following;
+    }
+
+    /** Returns writes as a source for the batches that a damaged segment lacks. */
+    public static SpareBatches asSpares(List<JournaledWrite> writes) {
+        return (from, to) -> {
+            List<Pending> found = new ArrayList<>();
+            for (JournaledWrite write : writes) {
+                if (write.from < to && write.to > from) {
+                    found.addAll(write.batchesFrom(from));
+                }
+            }
+            return found;
+        };
     }
 
     /** Reads the batches that begin at or above an offset. */

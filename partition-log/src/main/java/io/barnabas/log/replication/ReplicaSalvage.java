@@ -13,6 +13,7 @@ import io.barnabas.log.segment.LogSalvage;
 import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.log.segment.SegmentLogConfig;
+import io.barnabas.log.segment.SpareBatches;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ final class ReplicaSalvage {
         if (!journaled.isEmpty()) {
             replay(files, log, start, journaled, lost);
         }
-        LogSalvage.Outcome left = LogSalvage.run(files, log, start, end);
+        LogSalvage.Outcome left = LogSalvage.run(files, log, start, end, SpareBatches.NONE);
         lost.addAll(left.lost());
         StartOffsetFile.read(files, log).raiseTo(left.startOffset());
         LOG.warn(
@@ -88,11 +89,11 @@ final class ReplicaSalvage {
         return new StoredState(Math.max(spec.epoch(), history.lastEpoch()), history, spec.members());
     }
 
-    /** Repairs the segments, and appends what the journal has beyond their end. */
+    /** Repairs the segments with the batches of the journal, and appends what it has beyond their end. */
     private static void replay(
             SegmentFiles files, Path log, long start, List<JournaledWrite> writes, List<LogSalvage.Lost> lost)
             throws IOException {
-        LogSalvage.Outcome left = LogSalvage.run(files, log, start, 0);
+        LogSalvage.Outcome left = LogSalvage.run(files, log, start, 0, JournaledWrite.asSpares(writes));
         lost.addAll(left.lost());
         int epoch = left.epochs().isEmpty() ? 0 : left.epochs().getLast().epoch();
         List<JournaledWrite> journaled = JournaledWrite.after(epoch, writes);

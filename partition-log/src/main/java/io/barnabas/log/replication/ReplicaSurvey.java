@@ -49,13 +49,11 @@ final class ReplicaSurvey {
                     .map(root -> root.resolve(LocalReplica.LOG_DIRECTORY))
                     .filter(Files::isDirectory);
             long start = log.map(this::startOffset).orElse(0L);
-            LogRemains inSegments =
-                    log.isEmpty() ? LogRemains.NOTHING : LogSurvey.run(environment.files(), log.get(), start);
-            return Optional.of(withJournal(
-                    inSegments,
-                    JournaledWrite.after(
-                            inSegments.lastEpoch(), environment.disks().unreplayed(partitionId)),
-                    start));
+            List<JournaledWrite> writes = environment.disks().unreplayed(partitionId);
+            LogRemains inSegments = log.isEmpty()
+                    ? LogRemains.NOTHING
+                    : LogSurvey.run(environment.files(), log.get(), start, JournaledWrite.asSpares(writes));
+            return Optional.of(withJournal(inSegments, JournaledWrite.after(inSegments.lastEpoch(), writes), start));
         } catch (IOException e) {
             LOG.warn(
                     "cannot determine which records remain in the replica of partition {}: {}",

@@ -19,6 +19,7 @@ public final class LogSalvage {
 
     private final SegmentFiles files;
     private final Path directory;
+    private final SpareBatches spares;
     private final List<Epoch> epochs = new ArrayList<>();
     private final List<Lost> lost = new ArrayList<>();
     private long next;
@@ -42,10 +43,11 @@ public final class LogSalvage {
      */
     public record Outcome(long startOffset, long endOffset, List<Epoch> epochs, List<Lost> lost) {}
 
-    /** A range of bytes of a segment file that is kept. */
-    private record Piece(long position, long end) {}
+    /** A range of bytes of a segment file that is kept, and the batches that are inserted before it. */
+    private record Piece(List<Pending> inserted, long position, long end) {}
 
-    private LogSalvage(SegmentFiles files, Path directory) {
+    private LogSalvage(SegmentFiles files, Path directory, SpareBatches spares) {
+        this.spares = spares;
         this.files = files;
         this.directory = directory;
     }
@@ -56,8 +58,9 @@ public final class LogSalvage {
      * @param startOffset the log start offset, as far as that is known
      * @param endOffset the offset at which the log ended at least, as far as that is known
      */
-    public static Outcome run(SegmentFiles files, Path directory, long startOffset, long endOffset) throws IOException {
-        return new LogSalvage(files, directory).run(startOffset, endOffset);
+    public static Outcome run(SegmentFiles files, Path directory, long startOffset, long endOffset, SpareBatches spares)
+            throws IOException {
+        return new LogSalvage(files, directory, spares).run(startOffset, endOffset);
     }
 
     private Outcome run(long startOffset, long endOffset) throws IOException {
@@ -65,6 +68,8 @@ public final class LogSalvage {
         new SwapRecovery(files, directory).runDespiteDamage();
         List<Long> bases = SegmentRecovery.bases(files, directory);
         next = bases.isEmpty() ? Math.max(startOffset, endOffset) : bases.getFirst();
+        List<Pending> earlier = spares.forGap(startOffset, next, 0, Integer.MAX_VALUE);
+        next = earlier.isEmpty() ? next : earlier.getFirst().header().baseOffset();
         long start = Math.max(startOffset, next);
         if (next > startOffset) {
             lost.add(new Lost(startOffset, next - 1));
@@ -93,12 +98,13 @@ public final class LogSalvage {
                     .read(walk);
             size = walk.position();
         }
-        boolean isUntouched = pieces.isEmpty() ? size == 0 : pieces.equals(List.of(new Piece(0, size)));
+        boolean isUntouched = pieces.isEmpty() ? size == 0 : pieces.equals(List.of(new Piece(List.of(), 0, size)));
         if (!isUntouched) {
             Path draft = SwapRecovery.cleanedOf(directory, base);
             try (FileChannel from = files.open(file);
                     FileChannel to = files.open(draft)) {
                 for (Piece piece : pieces) {
+                    write(piece.inserted(), to);
                     copy(from, piece, to);
                 }
                 to.force(true);
@@ -107,9 +113,22 @@ public final class LogSalvage {
         }
     }
 
-    private void keep(SegmentWalk.Batch batch, boolean isMissing, List<Piece> pieces) {
+    private void keep(SegmentWalk.Batch batch, boolean isMissing, List<Piece> pieces) throws IOException {
         BatchHeader header = batch.header();
-        if (isMissing && header.baseOffset() > next) {
+        List<Pending> inserted =
+                isMissing ? spares.forGap(next, header.baseOffset(), epoch, header.partitionLeaderEpoch()) : List.of();
+        inserted.forEach(spare -> advanceOver(spare.header(), true));
+        advanceOver(header, isMissing);
+        if (inserted.isEmpty() && !pieces.isEmpty() && pieces.getLast().end() == batch.position()) {
+            Piece last = pieces.removeLast();
+            pieces.add(new Piece(last.inserted(), last.position(), batch.end()));
+        } else {
+            pieces.add(new Piece(inserted, batch.position(), batch.end()));
+        }
+    }
+
+    private void advanceOver(BatchHeader header, boolean isGapLost) {
+        if (isGapLost && header.baseOffset() > next) {
             lost.add(new Lost(next, header.baseOffset() - 1));
         }
         if (epochs.isEmpty() || header.partitionLeaderEpoch() > epoch) {
@@ -117,9 +136,14 @@ public final class LogSalvage {
             epochs.add(new Epoch(epoch, header.baseOffset()));
         }
         next = header.nextOffset();
-        boolean joins = !pieces.isEmpty() && pieces.getLast().end() == batch.position();
-        long from = joins ? pieces.removeLast().position() : batch.position();
-        pieces.add(new Piece(from, batch.end()));
+    }
+
+    private static void write(List<Pending> batches, FileChannel to) throws IOException {
+        for (Pending batch : batches) {
+            for (ByteBuffer bytes : batch.bytes()) {
+                write(bytes.duplicate(), to);
+            }
+        }
     }
 
     private static void copy(FileChannel from, Piece piece, FileChannel to) throws IOException {
@@ -141,25 +165,35 @@ public final class LogSalvage {
         }
     }
 
-    /** Fills a gap between two segments with a segment without records, as segments must join. */
+    /** Fills a gap between two segments with a further one, as segments must join. It has the spare batches of the gap. */
     private void fillTo(long offset) throws IOException {
         if (next >= offset) {
             return;
         }
-        lost.add(new Lost(next, offset - 1));
         Path draft = SwapRecovery.cleanedOf(directory, next);
         Path file = SegmentRecovery.fileOf(directory, next);
         try (FileChannel to = files.open(draft)) {
-            while (next < offset) {
-                long last = Math.min(offset - 1, next + Integer.MAX_VALUE);
-                for (ByteBuffer bytes : Pending.empty(next, last, epoch).bytes()) {
-                    write(bytes.duplicate(), to);
-                }
-                next = last + 1;
+            for (Pending spare : spares.forGap(next, offset, epoch, Integer.MAX_VALUE)) {
+                skipTo(spare.header().baseOffset(), to);
+                write(List.of(spare), to);
+                advanceOver(spare.header(), false);
             }
+            skipTo(offset, to);
             to.force(true);
         }
         replace(draft, file);
+    }
+
+    /** Writes batches without records for lost offsets. */
+    private void skipTo(long offset, FileChannel to) throws IOException {
+        if (next < offset) {
+            lost.add(new Lost(next, offset - 1));
+        }
+        while (next < offset) {
+            long last = Math.min(offset - 1, next + Integer.MAX_VALUE);
+            write(List.of(Pending.empty(next, last, epoch)), to);
+            next = last + 1;
+        }
     }
 
     private void replace(Path draft, Path file) throws IOException {

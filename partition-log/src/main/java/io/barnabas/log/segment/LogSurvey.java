@@ -9,6 +9,7 @@ import java.util.List;
 public final class LogSurvey {
 
     private final long startOffset;
+    private final SpareBatches spares;
     /** The base offset of the segment that is read. */
     private long base;
 
@@ -16,7 +17,8 @@ public final class LogSurvey {
     private int epoch = -1;
     private long lost;
 
-    private LogSurvey(long startOffset) {
+    private LogSurvey(long startOffset, SpareBatches spares) {
+        this.spares = spares;
         this.startOffset = startOffset;
     }
 
@@ -25,8 +27,9 @@ public final class LogSurvey {
      *
      * @param startOffset the log start offset, as far as that is known; batches that are missing below it are not lost
      */
-    public static LogRemains run(SegmentFiles files, Path directory, long startOffset) throws IOException {
-        LogSurvey survey = new LogSurvey(startOffset);
+    public static LogRemains run(SegmentFiles files, Path directory, long startOffset, SpareBatches spares)
+            throws IOException {
+        LogSurvey survey = new LogSurvey(startOffset, spares);
         List<Long> bases = SegmentRecovery.bases(files, directory);
         for (int i = 0; i < bases.size(); i++) {
             long following = i + 1 < bases.size() ? bases.get(i + 1) : Long.MAX_VALUE;
@@ -39,9 +42,14 @@ public final class LogSurvey {
     }
 
     /** Compaction leaves gaps between batches too, so a gap counts as lost only after damage or a missing segment. */
-    private void count(SegmentWalk.Batch batch, boolean followsDamage) {
-        if (followsDamage || base > next) {
-            lost += Math.max(0, batch.header().baseOffset() - Math.max(next, startOffset));
+    private void count(SegmentWalk.Batch batch, boolean followsDamage) throws IOException {
+        long from = Math.max(next, startOffset);
+        long to = batch.header().baseOffset();
+        if ((followsDamage || base > next) && from < to) {
+            lost += to - from;
+            for (Pending spare : spares.forGap(from, to, epoch, batch.header().partitionLeaderEpoch())) {
+                lost -= spare.header().nextOffset() - spare.header().baseOffset();
+            }
         }
         next = batch.header().nextOffset();
         epoch = batch.header().partitionLeaderEpoch();

@@ -17,7 +17,7 @@ final class UndamagedBatches {
 
     /** Receives the batches that are kept, in order. Their bytes are no longer valid. */
     interface Sink {
-        void keep(SegmentWalk.Batch batch, boolean followsDamage);
+        void keep(SegmentWalk.Batch batch, boolean followsDamage) throws IOException;
     }
 
     /**
@@ -73,7 +73,7 @@ final class UndamagedBatches {
                 && first.partitionLeaderEpoch() <= second.partitionLeaderEpoch();
     }
 
-    private void keep(SegmentWalk.Batch batch) {
+    private void keep(SegmentWalk.Batch batch) throws IOException {
         sink.keep(batch, followsDamage);
         followsDamage = false;
         next = batch.header().nextOffset();
