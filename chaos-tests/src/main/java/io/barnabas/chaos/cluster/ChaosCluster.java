@@ -380,11 +380,22 @@ public final class ChaosCluster implements AutoCloseable {
      * @throws HostCommandException when it fails or times out
      */
     public String command(Duration timeout, String... words) {
-        List<String> line =
-                new ArrayList<>(HostCommand.with(options.environment().apply(0), launcher));
-        line.addAll(List.of(words));
+        List<String> line = commandLine(List.of(words));
         line.addAll(List.of("--bootstrap-server", bootstrap()));
         return HostCommand.run(line, timeout);
+    }
+
+    /** Returns the command line that runs the distribution's launcher with these arguments. */
+    public List<String> commandLine(List<String> arguments) {
+        List<String> line =
+                new ArrayList<>(HostCommand.with(options.environment().apply(0), launcher));
+        line.addAll(arguments);
+        return line;
+    }
+
+    /** As {@link #commandLine}, in the network of a node. */
+    public List<String> commandLineOn(int node, List<String> arguments) {
+        return network.inside(node, commandLine(arguments));
     }
 
     private void end() {

@@ -61,11 +61,11 @@ public final class ChaosNode {
         return home.resolve("node.log");
     }
 
-    Path data() {
+    public Path data() {
         return home.resolve("data");
     }
 
-    private Path settings() {
+    public Path settings() {
         return home.resolve("node.properties");
     }
 
@@ -109,6 +109,11 @@ public final class ChaosNode {
     /** Returns whether the process exists, even if it is frozen. */
     public boolean isRunning() {
         return process.filter(NodeProcess::isRunning).isPresent();
+    }
+
+    /** Returns whether the node answers clients. */
+    public boolean serves() {
+        return process.filter(NodeProcess::serves).isPresent();
     }
 
     /** Sends SIGKILL, and waits until the process has ended. */
@@ -199,8 +204,7 @@ public final class ChaosNode {
      * @param draw the seed that selects them
      */
     public void regainPower(int draw) {
-        kill();
-        blockDisk().reconnect();
+        reconnectDisk();
         try {
             for (String deleted : files(draw).deleteUnsyncedReplicas()) {
                 note(deleted);
@@ -218,9 +222,14 @@ public final class ChaosNode {
 
     /** Restarts the node with a working disk, which has the data that reached the device. Needs a block disk. */
     public void restore() {
+        reconnectDisk();
+        start();
+    }
+
+    /** Kills the node, and mounts its disk again with the data that reached the device. Needs a block disk. */
+    public void reconnectDisk() {
         kill();
         blockDisk().reconnect();
-        start();
     }
 
     /** Blocks writes and syncs until {@link #letDiskGoOn}. Needs a block disk. */

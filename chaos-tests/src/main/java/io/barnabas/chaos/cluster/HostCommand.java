@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a command on the host and waits for it, such as {@code ip}, {@code tc} or the distribution's launcher. */
-final class HostCommand {
+public final class HostCommand {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -56,7 +56,7 @@ final class HostCommand {
         return words;
     }
 
-    static String run(String... words) {
+    public static String run(String... words) {
         return run(List.of(words), TIMEOUT);
     }
 

@@ -1,11 +1,12 @@
 package io.barnabas.chaos.command;
 
 import io.barnabas.chaos.rules.plan.Fault;
-import io.barnabas.chaos.rules.plan.Scenario;
 import io.barnabas.chaos.rules.plan.Scenarios;
 import io.barnabas.cli.ChaosSubcommand;
 import io.barnabas.cli.shared.Output;
 import java.io.PrintWriter;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,30 +30,27 @@ public final class ChaosListCommand implements ChaosSubcommand {
     @Override
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
+        List<Row> rows = Stream.concat(
+                        Scenarios.all().stream()
+                                .map(scenario -> new Row(
+                                        scenario.name(),
+                                        scenario.does(),
+                                        alwaysMet(scenario.needs())
+                                                ? null
+                                                : scenario.needs().words())),
+                        Stream.of(new Row(
+                                EverythingScenario.NAME, EverythingScenario.DESCRIPTION, Fault.Needs.DEVICES.words())))
+                .toList();
         if (output.isJson()) {
-            Output.json(
-                    out,
-                    Scenarios.all().stream()
-                            .map(scenario -> new Row(
-                                    scenario.name(),
-                                    scenario.does(),
-                                    alwaysMet(scenario.needs())
-                                            ? null
-                                            : scenario.needs().words()))
-                            .toList());
+            Output.json(out, rows);
             return 0;
         }
-        int width = Scenarios.all().stream()
-                .mapToInt(scenario -> scenario.name().length())
-                .max()
-                .orElse(0);
-        for (Scenario scenario : Scenarios.all()) {
-            out.println(scenario.name()
-                    + " ".repeat(width - scenario.name().length() + 2)
-                    + scenario.does()
-                    + (alwaysMet(scenario.needs())
-                            ? ""
-                            : " (needs " + scenario.needs().words() + ")"));
+        int width = rows.stream().mapToInt(row -> row.name().length()).max().orElse(0);
+        for (Row row : rows) {
+            out.println(row.name()
+                    + " ".repeat(width - row.name().length() + 2)
+                    + row.description()
+                    + (row.needs() == null ? "" : " (needs " + row.needs() + ")"));
         }
         return 0;
     }

@@ -1,6 +1,7 @@
 package io.barnabas.chaos.command;
 
 import io.barnabas.chaos.report.ReportPage;
+import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.chaos.run.load.Journal;
 import io.barnabas.cli.ChaosSubcommand;
@@ -15,6 +16,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,6 +40,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  barnabas chaos run --duration 10m",
             "  barnabas chaos run --scenario kill-leader,isolate-leader --duration 2m --seed 42",
+            "  barnabas chaos run --scenario everything --duration 10m --seed 7",
             "  barnabas chaos run --scenario storm --nodes 5",
             "  barnabas chaos run --scenario replace-disks --duration 4m",
             "  barnabas chaos run --scenario kill-to-the-last --nodes 5 --duration 4m",
@@ -63,7 +67,7 @@ public final class ChaosRunCommand implements ChaosSubcommand {
             defaultValue = "all",
             converter = ScenarioChoice.Converter.class,
             description = {
-                "The scenarios to run, which share the duration. 'all' selects every scenario except cut-link, cut-node, wrong-mtu, narrow-link, delay,"
+                "The scenarios to run, which share the duration. 'all' selects every scenario except everything, cut-link, cut-node, wrong-mtu, narrow-link, delay,"
                         + " rolling-replacement, replace-disks, lose-files, upgrade,"
                         + " balance, bucket, clocks, delayed and kill-to-the-last (default: ${DEFAULT-VALUE}). Scenarios listed in addition to 'all' get their time first."
                         + " 'barnabas chaos list' lists the scenarios."
@@ -110,6 +114,18 @@ public final class ChaosRunCommand implements ChaosSubcommand {
     private @Nullable Path earlier;
 
     @Option(
+            names = "--plan",
+            paramLabel = "FILE",
+            description = "With --scenario everything: run the plan in this file instead of random plans.")
+    private @Nullable Path plan;
+
+    @Option(
+            names = "--distribution",
+            paramLabel = "DIR",
+            description = "With --scenario everything: test the nodes and commands of this unpacked distribution.")
+    private @Nullable Path distribution;
+
+    @Option(
             names = "--loopback",
             description = "Run all nodes on 127.0.0.1, even as root, without network and disk faults.")
     private boolean loopback;
@@ -122,6 +138,12 @@ public final class ChaosRunCommand implements ChaosSubcommand {
         if (duration.compareTo(SHORTEST) < 0) {
             throw new ParameterException(
                     spec.commandLine(), "--duration must be at least " + SHORTEST.toSeconds() + "s");
+        }
+        if (scenario.text().equals(EverythingScenario.NAME)) {
+            return runEverything();
+        }
+        if (plan != null || distribution != null) {
+            throw new ParameterException(spec.commandLine(), "--plan and --distribution need --scenario everything");
         }
         if (!loopback && RunSetup.needsUserNamespace()) {
             return RunSetup.callAsRoot(spec);
@@ -175,16 +197,49 @@ public final class ChaosRunCommand implements ChaosSubcommand {
         return outcome.passed() ? 0 : 1;
     }
 
+    private int runEverything() {
+        if (nodes != RandomPlan.FIRST_NODES || loopback || earlier != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--nodes, --loopback and --upgrade-from do not apply to --scenario everything");
+        }
+        long number = RunSetup.seed(seed);
+        PrintWriter out = output.messages();
+        EverythingScenario.Outcome outcome = new EverythingScenario(
+                        distribution == null ? RunSetup.home() : distribution,
+                        RunSetup.directory(directory, EverythingScenario.NAME + "-" + number),
+                        settings,
+                        duration,
+                        out)
+                .run(plan == null ? EverythingScenario.plans(number) : Stream.of(EverythingScenario.read(plan)));
+        outcome.failingPlan()
+                .ifPresent(file -> out.println("repeat:  barnabas chaos run --scenario everything --plan " + file
+                        + settingsText() + (distribution == null ? "" : " --distribution " + distribution)));
+        out.println(VerdictText.verdict(outcome.judgements()) + "; plans: " + outcome.plans());
+        boolean passed = outcome.failingPlan().isEmpty();
+        if (output.isJson()) {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("passed", passed);
+            fields.put("plans", outcome.plans());
+            fields.put("promises", VerdictText.promises(outcome.judgements()));
+            outcome.failingPlan().ifPresent(file -> fields.put("plan", file.toString()));
+            Output.json(spec.commandLine().getOut(), fields);
+        }
+        return passed ? 0 : 1;
+    }
+
+    private String settingsText() {
+        return settings.entrySet().stream()
+                .map(setting -> " --node-config " + setting)
+                .collect(Collectors.joining());
+    }
+
     private String durationText() {
         return duration.toSeconds() + "s";
     }
 
     private String repeat(long number) {
-        StringBuilder config = new StringBuilder();
-        settings.forEach((key, value) ->
-                config.append(" --node-config ").append(key).append('=').append(value));
         return "barnabas chaos run --scenario " + scenario.text() + " --duration " + durationText() + " --seed "
-                + number + " --nodes " + nodes + config + (earlier == null ? "" : " --upgrade-from " + earlier)
+                + number + " --nodes " + nodes + settingsText() + (earlier == null ? "" : " --upgrade-from " + earlier)
                 + (loopback ? " --loopback" : "");
     }
 }

@@ -21,8 +21,14 @@ record ScenarioChoice(String text, List<Scenario> scenarios, List<Scenario> name
     static final class Converter implements ITypeConverter<ScenarioChoice> {
         @Override
         public ScenarioChoice convert(String text) {
+            if (text.equals(EverythingScenario.NAME)) {
+                return new ScenarioChoice(text, List.of(), List.of());
+            }
             List<String> names =
                     Stream.of(text.split(",", -1)).map(String::strip).toList();
+            if (names.contains(EverythingScenario.NAME)) {
+                throw new TypeConversionException("'everything' cannot be combined with other scenarios");
+            }
             List<Scenario> named = names.stream()
                     .filter(name -> !name.equals(ALL))
                     .map(name -> Scenarios.named(name)

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -112,10 +113,10 @@ class ChaosCommandIT {
         Ended list = barnabas("chaos", "list");
 
         assertThat(list.exit()).isZero();
-        assertThat(list.lines())
-                .hasSameSizeAs(Scenarios.all())
-                .allSatisfy(line ->
-                        assertThat(Scenarios.all().stream().map(Scenario::name)).contains(line.split(" ", 2)[0]));
+        assertThat(list.lines().stream().map(line -> line.split(" ", 2)[0]))
+                .containsExactlyElementsOf(
+                        Stream.concat(Scenarios.all().stream().map(Scenario::name), Stream.of("everything"))
+                                .toList());
         assertThat(barnabas("chaos", "run", "--scenario", "flood").exit()).isEqualTo(2);
         assertThat(barnabas("chaos", "replay", "--journal", "none").exit()).isEqualTo(1);
     }

@@ -1,0 +1,45 @@
+package io.barnabas.chaos.rules.everything;
+
+import java.util.List;
+
+/**
+ * One step of a plan.
+ *
+ * @param topic empty if the action needs none
+ * @param value empty if the action needs none
+ * @param pauseSeconds the time until the next step
+ */
+public record PlanStep(
+        Action action, List<Integer> nodes, String topic, String value, Manner manner, int pauseSeconds) {
+
+    /** The way in which the operator runs a command. */
+    public enum Manner {
+        ONCE,
+        INTERRUPTED,
+        /** Interrupted, and run again. */
+        REPEATED,
+        /** The next step begins while the command runs. */
+        BACKGROUND
+    }
+
+    public PlanStep {
+        nodes = List.copyOf(nodes);
+        String name = PlanText.word(action);
+        if (action.needsNodes() == nodes.isEmpty()) {
+            throw new IllegalArgumentException(name + (nodes.isEmpty() ? " needs nodes" : " takes no nodes"));
+        }
+        if (nodes.stream().anyMatch(node -> node < 1 || node > RandomPlan.MAX_NODES)) {
+            throw new IllegalArgumentException("node ids are from 1 to " + RandomPlan.MAX_NODES);
+        }
+        if (action.needsTopic() == topic.isEmpty()) {
+            throw new IllegalArgumentException(name + (topic.isEmpty() ? " needs a topic" : " takes no topic"));
+        }
+        if (action.choices().isEmpty() ? !value.isEmpty() : !action.choices().contains(value)) {
+            throw new IllegalArgumentException("the values of " + name + " are " + action.choices());
+        }
+        if (manner != Manner.ONCE
+                && !(manner == Manner.BACKGROUND ? action.canRunInBackground() : action.isCommand())) {
+            throw new IllegalArgumentException(name + " cannot have the manner " + PlanText.word(manner));
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.rules.everything.FinalState;
+import io.barnabas.chaos.rules.everything.PlanTopic;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/** Copies the keys of a topic to another, and commits its offsets in the same transactions. */
+final class Application implements Clients.Client {
+
+    private static final Duration POLL = Duration.ofMillis(300);
+
+    private final PlanTopic topic;
+    private final KafkaConsumer<String, byte[]> consumer;
+    private final KafkaProducer<String, byte[]> producer;
+    private boolean isInitialized;
+
+    Application(PlanTopic topic, ChaosCluster cluster) {
+        this.topic = topic;
+        this.producer = TopicWriter.producer(cluster, topic.copies(), "none");
+        this.consumer = FinalReader.consumer(
+                cluster,
+                true,
+                Map.of("group.id", topic.copies(), "session.timeout.ms", 6_000, "heartbeat.interval.ms", 1_000));
+    }
+
+    @Override
+    public void step() throws InterruptedException {
+        if (!isInitialized) {
+            producer.initTransactions();
+            consumer.subscribe(List.of(topic.name()));
+            isInitialized = true;
+        }
+        ConsumerRecords<String, byte[]> input = consumer.poll(POLL);
+        if (!input.isEmpty()) {
+            producer.beginTransaction();
+            for (ConsumerRecord<String, byte[]> record : input) {
+                var _ = producer.send(
+                        new ProducerRecord<>(topic.copies(), FinalState.COPY + record.key(), new byte[0]));
+            }
+            producer.sendOffsetsToTransaction(input.nextOffsets(), consumer.groupMetadata());
+            producer.commitTransaction();
+            Thread.sleep(POLL);
+        }
+    }
+
+    @Override
+    public void close() {
+        producer.close(Duration.ofSeconds(2));
+        consumer.close(CloseOptions.timeout(Duration.ofSeconds(1)));
+    }
+}

@@ -1,0 +1,159 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.cluster.ChaosNode;
+import io.barnabas.chaos.cluster.HostCommand;
+import io.barnabas.chaos.rules.everything.Observations;
+import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.cli.shared.FileTree;
+import io.barnabas.net.node.data.OfflineLogs;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Replaces and damages the disks of stopped nodes, and notes which records lose a copy by that. For one thread. */
+final class Disks {
+
+    private final ChaosCluster cluster;
+
+    /** The keys of the records that each node has had, and that the operator has not given back. */
+    private final Map<Integer, Set<String>> taken = new HashMap<>();
+
+    private final Set<String> destroyed = new HashSet<>();
+    private final Set<Integer> changed = new TreeSet<>();
+
+    Disks(ChaosCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Whether the operator has ever replaced or damaged the node's disk. */
+    boolean wasChanged(int node) {
+        return changed.contains(node);
+    }
+
+    /** Returns the keys of the records that have lost a copy. */
+    Set<String> reduced() {
+        return taken.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+    }
+
+    boolean hasCopy(int node, String name) {
+        return Files.exists(copy(node, name));
+    }
+
+    private Path copy(int node, String name) {
+        return cluster.node(node).data().resolveSibling(name);
+    }
+
+    /** Copies the disk of a node that is stopped or frozen, unless the copy exists. */
+    void takeCopy(int node, String name) {
+        if (!hasCopy(node, name)) {
+            HostCommand.run(
+                    "cp",
+                    "-a",
+                    cluster.node(node).data().toString(),
+                    copy(node, name).toString());
+        }
+    }
+
+    void restoreCopy(int node, String name) {
+        change(node, () -> {
+            cluster.loseDisk(node);
+            HostCommand.run(
+                    "cp",
+                    "-a",
+                    copy(node, name) + "/.",
+                    cluster.node(node).data().toString());
+            HostCommand.run("sync", "--file-system", cluster.node(node).data().toString());
+            FileTree.delete(copy(node, name));
+        });
+    }
+
+    /** Replaces the disk by an empty one, which is not formatted. */
+    void replace(int node) {
+        change(node, () -> cluster.loseDisk(node));
+    }
+
+    void loseDirectory(int node, String name) {
+        Path directory = cluster.node(node).data().resolve(name);
+        if (!Files.exists(directory)) {
+            return;
+        }
+        if (name.equals("partitions") || name.equals("journal")) {
+            change(node, () -> FileTree.delete(directory));
+        } else {
+            // No record is lost, even if the journal can no longer be dumped.
+            changed.add(node);
+            FileTree.delete(directory);
+        }
+    }
+
+    private void change(int node, Runnable change) {
+        changed.add(node);
+        Set<String> removed = keysOn(node);
+        change.run();
+        Set<String> kept = keysOn(node);
+        removed.removeAll(kept);
+        Set<String> lacking = taken.computeIfAbsent(node, _ -> new HashSet<>());
+        lacking.addAll(removed);
+        lacking.removeAll(kept);
+        IntStream.rangeClosed(1, RandomPlan.MAX_NODES)
+                .filter(other -> other != node)
+                .forEach(other -> removed.removeAll(keysOn(other)));
+        destroyed.addAll(removed);
+        destroyed.removeAll(kept);
+    }
+
+    /** Counts the copies. Running nodes are frozen meanwhile, since a replica that moves could be missed on both disks. */
+    Observations.Copies count() {
+        List<ChaosNode> nodes = IntStream.rangeClosed(1, RandomPlan.MAX_NODES)
+                .mapToObj(cluster::node)
+                .toList();
+        nodes.forEach(ChaosNode::freeze);
+        Map<String, Integer> counts = new HashMap<>();
+        nodes.forEach(node -> keysOn(node.id()).forEach(key -> counts.merge(key, 1, Integer::sum)));
+        return new Observations.Copies(counts, reduced(), destroyed);
+    }
+
+    /** Reads all segments on a disk, also those that are set aside, and the journal of a stopped node. */
+    private Set<String> keysOn(int node) {
+        Set<String> keys = new HashSet<>();
+        Path data = cluster.node(node).data();
+        readSegments(data.resolve("partitions").toFile(), keys);
+        if (!cluster.node(node).isRunning()) {
+            read(data, keys);
+        }
+        return keys;
+    }
+
+    private static void readSegments(File directory, Set<String> keys) {
+        for (File file : Objects.requireNonNullElse(directory.listFiles(), new File[0])) {
+            if (file.isDirectory()) {
+                readSegments(file, keys);
+            } else if (file.getName().endsWith(".log")) {
+                read(file.toPath(), keys);
+            }
+        }
+    }
+
+    private static void read(Path logs, Set<String> keys) {
+        try {
+            OfflineLogs.at(logs).dump(true, 0, Long.MAX_VALUE, (kind, fields) -> {
+                if (kind.equals("record") && fields.get("key") instanceof String key) {
+                    keys.add(key);
+                }
+            });
+        } catch (IOException e) {
+            // The disk is empty, or a running node has removed the segment.
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.rules.everything.Observations;
+import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.rules.plan.Link;
+import io.barnabas.chaos.rules.plan.LinkCondition;
+import io.barnabas.chaos.run.Commentary;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The nodes' processes and the faults of their machines. It notices the nodes that end by themselves. For one thread. */
+final class Machines {
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration STALL = Duration.ofSeconds(4);
+
+    private final ChaosCluster cluster;
+    private final Ledger ledger;
+    private final Commentary commentary;
+    private final Set<Integer> installed = new TreeSet<>();
+    private final Set<Integer> running = new TreeSet<>();
+    private final Set<Integer> frozen = new TreeSet<>();
+    private final Set<Integer> disconnected = new TreeSet<>();
+    private final Set<Integer> mayEnd = new TreeSet<>();
+    private final List<Long> crashesMs = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
+    private int starts;
+
+    Machines(ChaosCluster cluster, Ledger ledger, Commentary commentary) {
+        this.cluster = cluster;
+        this.ledger = ledger;
+        this.commentary = commentary;
+        installed.addAll(cluster.members());
+        running.addAll(installed);
+        starts = running.size();
+    }
+
+    /** Returns the nodes that have ever run. */
+    Set<Integer> installed() {
+        return new TreeSet<>(installed);
+    }
+
+    /** Whether all nodes run, and can reach each other. */
+    boolean areWell() {
+        noteEnds();
+        return running.equals(installed) && frozen.isEmpty() && disconnected.isEmpty();
+    }
+
+    void join() {
+        if (installed.size() < RandomPlan.MAX_NODES) {
+            int node = cluster.add();
+            installed.add(node);
+            start(node);
+        }
+    }
+
+    void start(int node) {
+        noteEnds();
+        if (running.add(node)) {
+            starts++;
+            cluster.node(node).start();
+        }
+    }
+
+    void startOnEmptyDisk(int node) {
+        cluster.startOnEmptyDisk(node);
+        start(node);
+    }
+
+    void kill(int node) {
+        leave(node);
+        crashesMs.add(ledger.nowMs());
+        cluster.node(node).kill();
+    }
+
+    void stop(List<Integer> nodes) {
+        for (int node : nodes) {
+            thaw(node);
+            leave(node);
+            cluster.node(node).terminate();
+        }
+        nodes.forEach(node -> cluster.node(node).awaitEnd(STOP_TIMEOUT));
+    }
+
+    private void leave(int node) {
+        noteEnds();
+        running.remove(node);
+        frozen.remove(node);
+    }
+
+    void cutPower(List<Integer> nodes, int draw) {
+        nodes.forEach(this::kill);
+        for (int node : nodes) {
+            cluster.node(node).losePower(draw);
+            cluster.node(node).reconnectDisk();
+        }
+    }
+
+    void freeze(int node) {
+        frozen.add(node);
+        cluster.node(node).freeze();
+    }
+
+    void thaw(int node) {
+        frozen.remove(node);
+        cluster.node(node).thaw();
+    }
+
+    void fillDisk(int node) {
+        allowEnd(node);
+        cluster.node(node).fillDisk();
+    }
+
+    void stallDisk(int node) throws InterruptedException {
+        cluster.node(node).stallDisk();
+        try {
+            Thread.sleep(STALL);
+        } finally {
+            cluster.node(node).letDiskGoOn();
+        }
+    }
+
+    void disconnect(int node, Set<Link> links, LinkCondition condition) {
+        disconnected.add(node);
+        cluster.links().impose(node, links, condition);
+    }
+
+    void reconnect(int node) {
+        disconnected.remove(node);
+        cluster.links().lift(node);
+    }
+
+    /** Notes that the plan gives a node a reason to end, now or at a later start. */
+    void allowEnd(int node) {
+        mayEnd.add(node);
+    }
+
+    /** Notes the nodes that have ended by themselves. */
+    void noteEnds() {
+        for (int node : List.copyOf(running)) {
+            if (!cluster.node(node).isRunning()) {
+                running.remove(node);
+                String end = "node " + node + " has ended: "
+                        + log(node).strip().lines().reduce("", (_, last) -> last);
+                commentary.say("  " + end);
+                if (!mayEnd.contains(node)) {
+                    failures.add(end);
+                }
+            }
+        }
+    }
+
+    Observations.Processes observed() {
+        noteEnds();
+        List<String> all = new ArrayList<>(failures);
+        installed.stream()
+                .filter(node -> log(node).contains("java.lang.OutOfMemoryError"))
+                .forEach(node -> all.add("node " + node + " ran out of memory"));
+        return new Observations.Processes(starts, crashesMs, all);
+    }
+
+    private String log(int node) {
+        try {
+            return new String(Files.readAllBytes(cluster.node(node).log()), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the log of node " + node, e);
+        }
+    }
+}

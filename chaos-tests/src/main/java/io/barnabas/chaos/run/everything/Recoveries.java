@@ -1,0 +1,103 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.rules.everything.Excuse;
+import io.barnabas.chaos.rules.everything.PlanStep;
+import io.barnabas.chaos.rules.everything.RandomPlan;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Runs the recoveries of the manual, and notes the losses that they announce. For one thread. */
+final class Recoveries {
+
+    /** The line of {@code partition recover} that announces a loss. A schedule topic stands for its target. */
+    private static final Pattern CONTINUES = Pattern.compile("(?m)^(?:later\\.)?([\\w.-]+):\\d+ continues with");
+
+    private final ChaosCluster cluster;
+    private final Machines machines;
+    private final Disks disks;
+    private final Terminal terminal;
+    private final Ledger ledger;
+
+    /** The node of the last recovery of the quorum, or 0. */
+    private int survivor;
+
+    Recoveries(ChaosCluster cluster, Machines machines, Disks disks, Terminal terminal, Ledger ledger) {
+        this.cluster = cluster;
+        this.machines = machines;
+        this.disks = disks;
+        this.terminal = terminal;
+        this.ledger = ledger;
+    }
+
+    /** Notes the losses that the output of a command announces. */
+    void noteLosses(Terminal.Result result, Excuse.Kind kind) {
+        // The cluster may still be carrying out a command that has not seen the end of its work.
+        long untilMs = result.exit() == 0 ? ledger.nowMs() : Long.MAX_VALUE;
+        CONTINUES
+                .matcher(result.output())
+                .results()
+                .forEach(line -> ledger.excuses.add(new Excuse(kind, line.group(1), untilMs)));
+    }
+
+    /** Stops a node, runs {@code quorum recover} on it, and starts it. */
+    void recoverQuorum(int node, PlanStep.Manner manner) throws InterruptedException {
+        machines.stop(List.of(node));
+        for (Terminal.Wait wait : Terminal.Wait.LONG.in(manner)) {
+            String before = history(node);
+            Terminal.Result result = terminal.runOn(node, "quorum recover --yes", wait);
+            boolean mayHaveBegun =
+                    result.exit() == Terminal.INTERRUPTED || !history(node).equals(before);
+            if (mayHaveBegun && result.output().contains("What may be LOST")) {
+                survivor = node;
+                IntStream.rangeClosed(1, RandomPlan.MAX_NODES).forEach(machines::allowEnd);
+            }
+        }
+        machines.start(node);
+    }
+
+    /** Notes the loss that a recovery of the quorum has announced. It lasts until all nodes are in one history again. */
+    void noteEndOfHistories() {
+        if (survivor != 0) {
+            ledger.excuses.add(new Excuse(Excuse.Kind.CHOSEN_RECOVERY, Excuse.ALL_TOPICS, ledger.nowMs()));
+        }
+    }
+
+    /** Lets the nodes that the last recovery has left out join its history, and returns whether there were any. */
+    boolean rejoinOthers() throws InterruptedException {
+        if (survivor == 0 || history(survivor).isEmpty()) {
+            return false;
+        }
+        List<Integer> others = machines.installed().stream()
+                .filter(node -> !history(node).equals(history(survivor)))
+                .toList();
+        machines.stop(others);
+        machines.start(survivor);
+        var address = cluster.listener(survivor, 1);
+        for (int node : others) {
+            String command =
+                    "quorum rejoin --yes --to " + survivor + "@" + address.getHostString() + ":" + address.getPort();
+            // Earlier releases lack the command, and their manual asks for an empty disk.
+            if (terminal.runOn(node, command, Terminal.Wait.USUAL).exit() == 2) {
+                disks.replace(node);
+                machines.startOnEmptyDisk(node);
+            }
+            machines.start(node);
+        }
+        return !others.isEmpty();
+    }
+
+    private String history(int node) {
+        Path file = cluster.node(node).data().resolve("recovery-epoch");
+        try {
+            return Files.exists(file) ? Files.readString(file) : "";
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+}

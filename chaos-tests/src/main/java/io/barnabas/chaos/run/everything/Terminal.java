@@ -1,0 +1,106 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.rules.everything.PlanStep;
+import io.barnabas.chaos.run.Commentary;
+import io.barnabas.cli.local.NodeProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/** Runs the commands of the distribution as an operator does, and keeps their output in files. For any thread. */
+final class Terminal {
+
+    /** The time after which the operator interrupts a command. */
+    enum Wait {
+        /** Until shortly after the first output, when most commands have begun their work. */
+        BRIEF(20),
+        USUAL(20),
+        LONG(90);
+
+        private final int seconds;
+
+        Wait(int seconds) {
+            this.seconds = seconds;
+        }
+
+        /** Returns one wait for each run of a command. */
+        List<Wait> in(PlanStep.Manner manner) {
+            return switch (manner) {
+                case ONCE, BACKGROUND -> List.of(this);
+                case INTERRUPTED -> List.of(BRIEF);
+                case REPEATED -> List.of(BRIEF, this);
+            };
+        }
+    }
+
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    /** The exit code of a command that the operator has interrupted. */
+    static final int INTERRUPTED = -1;
+
+    private final ChaosCluster cluster;
+    private final Path directory;
+    private final Commentary commentary;
+    private final AtomicInteger count = new AtomicInteger();
+
+    record Result(int exit, String output) {}
+
+    Terminal(ChaosCluster cluster, Path directory, Commentary commentary) throws IOException {
+        this.cluster = cluster;
+        this.directory = Files.createDirectories(directory);
+        this.commentary = commentary;
+    }
+
+    /** Runs a command against the cluster. Its words are separated by spaces. */
+    Result run(String command, Wait wait) throws InterruptedException {
+        return run(command, cluster.commandLine(words(command, "--bootstrap-server", cluster.bootstrap())), wait);
+    }
+
+    /** Runs a command with the settings of a node, on its machine. */
+    Result runOn(int node, String command, Wait wait) throws InterruptedException {
+        List<String> words =
+                words(command, "--config", cluster.node(node).settings().toString());
+        return run(command, cluster.commandLineOn(node, words), wait);
+    }
+
+    private static List<String> words(String command, String option, String value) {
+        return Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(option, value))
+                .toList();
+    }
+
+    private Result run(String command, List<String> line, Wait wait) throws InterruptedException {
+        Path file = directory.resolve(String.format(Locale.ROOT, "%03d.log", count.incrementAndGet()));
+        Process process = NodeProcess.launch(line, Map.of(), file);
+        try {
+            int exit = endsInTime(process, file, wait) ? process.exitValue() : INTERRUPTED;
+            process.destroy();
+            process.waitFor(Duration.ofSeconds(10));
+            commentary.say("  barnabas " + command + ": " + (exit == INTERRUPTED ? "interrupted" : "exit code " + exit)
+                    + ", " + directory.getFileName() + "/" + file.getFileName());
+            return new Result(exit, new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private boolean endsInTime(Process process, Path output, Wait wait) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + Duration.ofSeconds(wait.seconds).toNanos();
+        while (!process.waitFor(POLL) && System.nanoTime() - deadlineNs < 0) {
+            if (wait == Wait.BRIEF && output.toFile().length() > 0) {
+                return process.waitFor(Duration.ofMillis(600L * (count.get() % 4)));
+            }
+        }
+        return !process.isAlive();
+    }
+}

@@ -1,0 +1,109 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.rules.everything.PlanTopic;
+import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.rules.everything.Write;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** The idempotent or transactional producer of a topic. Each record has its own key, so compaction must keep it. */
+final class TopicWriter implements Clients.Client {
+
+    private static final long PAUSE_MS = 50;
+    private static final int BYTES_PER_MS = 100;
+    private static final int RECORDS_PER_TRANSACTION = 4;
+
+    private final RandomPlan plan;
+    private final PlanTopic topic;
+    private final Ledger ledger;
+    private final SplittableRandom random;
+    private final KafkaProducer<String, byte[]> producer;
+    private boolean isInitialized;
+
+    TopicWriter(RandomPlan plan, PlanTopic topic, Site site, SplittableRandom random) {
+        this.plan = plan;
+        this.topic = topic;
+        this.ledger = site.ledger();
+        this.random = random;
+        this.producer =
+                producer(site.cluster(), topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : "", plan.codec());
+    }
+
+    /** @param transactionalId empty for a producer without transactions */
+    static KafkaProducer<String, byte[]> producer(ChaosCluster cluster, String transactionalId, String codec) {
+        Map<String, Object> settings = Clients.settings(
+                cluster, Map.of("compression.type", codec, "max.block.ms", 10_000, "delivery.timeout.ms", 20_000));
+        if (!transactionalId.isEmpty()) {
+            settings.putAll(Map.of("transactional.id", transactionalId, "transaction.timeout.ms", 10_000));
+        }
+        return new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer());
+    }
+
+    @Override
+    public void step() throws InterruptedException {
+        if (!topic.has(PlanTopic.Feature.TRANSACTIONS)) {
+            send(ledger.newKey(), ledger.writes::add);
+            return;
+        }
+        if (!isInitialized) {
+            producer.initTransactions();
+            isInitialized = true;
+        }
+        Collection<Write> writes = new ConcurrentLinkedQueue<>();
+        producer.beginTransaction();
+        for (int i = 0; i < RECORDS_PER_TRANSACTION; i++) {
+            send(ledger.newKey(), writes::add);
+        }
+        if (random.nextInt(5) > 0) {
+            producer.commitTransaction();
+            ledger.writes.addAll(writes);
+        } else {
+            writes.forEach(
+                    write -> ledger.writes.add(new Write(write.key(), topic.name(), -1, -1, write.sentMs(), true)));
+            producer.abortTransaction();
+        }
+    }
+
+    private void send(String key, Consumer<Write> acknowledged) throws InterruptedException {
+        byte[] value = new byte[random.nextInt(8) == 0 ? 0 : random.nextInt(plan.maxValueBytes() + 1)];
+        random.nextBytes(value);
+        boolean isScheduled = topic.has(PlanTopic.Feature.DELAY) && random.nextBoolean();
+        ProducerRecord<String, byte[]> record =
+                new ProducerRecord<>((isScheduled ? "later." : "") + topic.name(), key, value);
+        if (isScheduled) {
+            record.headers().add("barnabas.deliver.after", "2s".getBytes(StandardCharsets.UTF_8));
+        }
+        long sentMs = ledger.nowMs();
+        var _ = producer.send(record, (stored, error) -> {
+            if (error == null) {
+                acknowledged.accept(new Write(
+                        key,
+                        topic.name(),
+                        isScheduled ? -1 : stored.partition(),
+                        isScheduled ? -1 : stored.offset(),
+                        sentMs,
+                        false));
+            }
+        });
+        if (topic.has(PlanTopic.Feature.COMPACTION)) {
+            // Gives compaction something to remove.
+            var _ = producer.send(new ProducerRecord<>(topic.name(), "repeated-" + random.nextInt(4), new byte[1]));
+        }
+        Thread.sleep(PAUSE_MS + value.length / BYTES_PER_MS);
+    }
+
+    @Override
+    public void close() {
+        producer.close(Duration.ofSeconds(2));
+    }
+}

@@ -1,0 +1,5 @@
+/** The execution of the scenario {@code everything}. {@link io.barnabas.chaos.run.everything.PlanRun} is the entry point. */
+@NullMarked
+package io.barnabas.chaos.run.everything;
+
+import org.jspecify.annotations.NullMarked;

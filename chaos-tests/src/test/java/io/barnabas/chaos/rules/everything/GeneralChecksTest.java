@@ -1,0 +1,181 @@
+package io.barnabas.chaos.rules.everything;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.chaos.rules.check.Judgement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+/** Each test changes the observations of a correct run, in which one record was written, and names the checks that notice it. */
+class GeneralChecksTest {
+
+    private static final int READ_ONCE = 1;
+    private static final int NEVER_ERASED = 2;
+    private static final int NOTHING_GOES_BACK = 3;
+    private static final int REPORTS_ARE_TRUE = 4;
+    private static final int HEALS = 5;
+    private static final int NODES_RUN = 6;
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+    private final List<Write> writes = new ArrayList<>(List.of(new Write("r1", "orders", 0, 5, 1_000, false)));
+    private final Map<String, List<FinalState.Position>> records = new HashMap<>(Map.of("r1", at(5)));
+    private final Map<String, Integer> disks = new HashMap<>(Map.of("r1", 2));
+    private final Map<TopicPartition, Long> positions = new HashMap<>();
+    private final Set<String> reduced = new HashSet<>();
+    private final Set<String> destroyed = new HashSet<>();
+    private final List<EndOffset> ends = new ArrayList<>();
+    private final List<Excuse> excuses = new ArrayList<>();
+    private final List<String> failedRequests = new ArrayList<>();
+    private final List<String> failedNodes = new ArrayList<>();
+    private final List<Long> crashesMs = new ArrayList<>();
+    private boolean isHealthy = true;
+
+    private static List<FinalState.Position> at(long... offsets) {
+        return Arrays.stream(offsets)
+                .mapToObj(offset -> new FinalState.Position(ORDERS, offset))
+                .toList();
+    }
+
+    private List<Integer> broken() {
+        FinalState state = new FinalState(records, true, positions, Map.of(ORDERS, 2), failedRequests);
+        List<Judgement> judgements = GeneralChecks.of(new Observations(
+                writes,
+                ends,
+                excuses,
+                new Observations.Copies(disks, reduced, destroyed),
+                Optional.of(state).filter(_ -> isHealthy),
+                "offline",
+                new Observations.Processes(3, crashesMs, failedNodes)));
+        return IntStream.rangeClosed(1, judgements.size())
+                .filter(i -> !judgements.get(i - 1).passed())
+                .boxed()
+                .toList();
+    }
+
+    private void excuse(Excuse.Kind kind, String topic, long untilMs) {
+        excuses.add(new Excuse(kind, topic, untilMs));
+    }
+
+    @Test
+    void aRecordMustBeReadOnceAndAtItsOffset() {
+        assertThat(broken()).isEmpty();
+        for (List<FinalState.Position> wrong : List.of(at(), at(6), at(5, 6))) {
+            records.put("r1", wrong);
+            assertThat(broken()).containsExactly(READ_ONCE);
+        }
+    }
+
+    @Test
+    void anAbortedRecordMustNotBeRead() {
+        writes.add(new Write("r2", "orders", -1, -1, 2_000, true));
+        assertThat(broken()).isEmpty();
+        records.put("r2", at(6));
+        assertThat(broken()).containsExactly(READ_ONCE);
+    }
+
+    @Test
+    void aLossMustBeAnnouncedForItsTopicAndTime() {
+        records.clear();
+        reduced.add("r1");
+        excuse(Excuse.Kind.ADVISED_RECOVERY, "payments", 5_000);
+        excuse(Excuse.Kind.ADVISED_RECOVERY, "orders", 999);
+        assertThat(broken()).containsExactly(READ_ONCE);
+        excuse(Excuse.Kind.ADVISED_RECOVERY, "orders", 1_000);
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void statusMustNotAdviseTheLossOfARecordThatHasAllItsCopies() {
+        records.clear();
+        excuse(Excuse.Kind.ADVISED_RECOVERY, "orders", 5_000);
+        assertThat(broken()).containsExactly(READ_ONCE);
+    }
+
+    @Test
+    void aRecoveryMustNotEraseTheRecordsThatItGivesUp() {
+        records.clear();
+        excuse(Excuse.Kind.CHOSEN_RECOVERY, Excuse.ALL_TOPICS, 5_000);
+        assertThat(broken()).isEmpty();
+        disks.clear();
+        reduced.add("r1");
+        assertThat(broken()).containsExactly(NEVER_ERASED);
+        destroyed.add("r1");
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void anOutdatedDiskExcusesAnErasureOnlyJustBeforeACrash() {
+        records.clear();
+        disks.clear();
+        reduced.add("r1");
+        excuse(Excuse.Kind.OUTDATED_DISK, Excuse.ALL_TOPICS, Long.MAX_VALUE);
+        crashesMs.addAll(List.of(500L, 20_000L));
+        assertThat(broken()).containsExactly(NEVER_ERASED);
+        crashesMs.add(3_000L);
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void theRecordsOfADeletedTopicAreNotChecked() {
+        records.clear();
+        disks.clear();
+        excuse(Excuse.Kind.DELETED, "orders", 5_000);
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void onlyAFormerLeaderMayNameALowerEnd() {
+        ends.addAll(List.of(
+                new EndOffset(ORDERS, 1, 3, 500),
+                new EndOffset(ORDERS, 2, 6, 1_000),
+                new EndOffset(ORDERS, 1, 3, 2_000)));
+        assertThat(broken()).isEmpty();
+        ends.add(new EndOffset(ORDERS, 3, 5, 3_000));
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+        excuse(Excuse.Kind.ADVISED_RECOVERY, "orders", 2_500);
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void anAnswerWithoutAnEpochIsNotTakenForAFormerLeaders() {
+        ends.addAll(List.of(new EndOffset(ORDERS, 1, 3, 500), new EndOffset(ORDERS, -1, 0, 1_000)));
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+    }
+
+    @Test
+    void anApplicationHasOneOutputForEachRecordBelowItsOffset() {
+        positions.put(ORDERS, 5L);
+        assertThat(broken()).isEmpty();
+        positions.put(ORDERS, 6L);
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+        records.put("copy-r1", at(0));
+        assertThat(broken()).isEmpty();
+        records.put("copy-r1", at(0, 1));
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+    }
+
+    @Test
+    void aHealthyClusterServesAndHasAllCopies() {
+        disks.put("r1", 1);
+        assertThat(broken()).containsExactly(REPORTS_ARE_TRUE);
+        disks.put("r1", 2);
+        failedRequests.add("a write fails");
+        assertThat(broken()).containsExactly(REPORTS_ARE_TRUE);
+    }
+
+    @Test
+    void theClusterMustHealAndItsNodesMustRun() {
+        isHealthy = false;
+        failedNodes.add("node 1 has ended");
+        assertThat(broken()).containsExactly(HEALS, NODES_RUN);
+    }
+}

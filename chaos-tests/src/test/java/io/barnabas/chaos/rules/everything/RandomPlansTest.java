@@ -1,0 +1,76 @@
+package io.barnabas.chaos.rules.everything;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.seeds.Seeds;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RandomPlansTest {
+
+    private static final List<String> START = List.of(
+            "cluster seed=1 codec=none max-value-bytes=10 balance=off",
+            "topic name=orders partitions=1 replicas=1 min-insync=1");
+
+    private static List<RandomPlan> plans(int count) {
+        long first = Seeds.draw();
+        return IntStream.range(0, count)
+                .mapToObj(i -> RandomPlans.of(first + i))
+                .toList();
+    }
+
+    @Test
+    void aPlanIsRepeatedByItsSeedAndByItsText() {
+        for (RandomPlan plan : plans(300)) {
+            assertThat(RandomPlans.of(plan.seed())).isEqualTo(plan);
+            assertThat(PlanText.parse(PlanText.lines(plan))).isEqualTo(plan);
+        }
+    }
+
+    @Test
+    void everyActionAndMannerIsDrawn() {
+        List<PlanStep> steps =
+                plans(1_000).stream().flatMap(plan -> plan.steps().stream()).toList();
+
+        assertThat(steps.stream().map(PlanStep::action).distinct()).containsExactlyInAnyOrder(Action.values());
+        assertThat(steps.stream().map(PlanStep::manner).distinct()).containsExactlyInAnyOrder(PlanStep.Manner.values());
+    }
+
+    @Test
+    void aWrongPlanIsRefusedWithItsCause() {
+        Map.of(
+                        "join", "no fault",
+                        "kill", "line 3: kill needs nodes",
+                        "kill nodes=9", "line 3: node ids are from 1 to 4",
+                        "kill nodes=1 puase=3", "line 3: unknown fields [puase]",
+                        "kill nodes=1 manner=repeated", "cannot have the manner repeated",
+                        "lose-directory nodes=1 value=..", "the values of lose-directory are",
+                        "recover-partitions topic=other", "no topic 'other'",
+                        "flood", "'flood' is none of kill,")
+                .forEach((line, cause) -> assertThatThrownBy(() -> PlanText.parse(
+                                Stream.concat(START.stream(), Stream.of(line)).toList()))
+                        .hasMessageContaining(cause));
+    }
+
+    @Test
+    void shrinkingKeepsOnlyTheStepsThatMatter() {
+        for (RandomPlan plan : plans(200)) {
+            PlanStep fault = plan.steps().stream()
+                    .filter(step -> RandomPlan.hasFault(List.of(step)))
+                    .findFirst()
+                    .orElseThrow();
+            Set<PlanStep> needed = new HashSet<>(List.of(fault, plan.steps().getLast()));
+
+            RandomPlan shortest = Shrinker.shrink(plan, other -> other.steps().containsAll(needed), () -> true);
+
+            assertThat(shortest.steps()).containsExactlyInAnyOrderElementsOf(needed);
+            assertThat(Shrinker.shrink(plan, _ -> true, () -> false)).isEqualTo(plan);
+        }
+    }
+}
