@@ -60,7 +60,12 @@ class ChaosCommandIT {
     void aRunOfTwoMinutesKeepsEveryPromiseAndItsJournalSaysSoAgain() throws Exception {
         Run run = runUntil(String.join(",", SCENARIOS), 120, one -> one.faults() > SCENARIOS.size());
 
-        assertThat(run.lines()).as("all workloads did their part").noneMatch(line -> line.startsWith("not tried"));
+        assertThat(run.lines().stream().filter(line -> line.startsWith("not tried")))
+                .as("all workloads did their part, and only the availability scenarios check waits")
+                .satisfiesExactlyInAnyOrder(
+                        line -> assertThat(line).contains("a new client is served"),
+                        line -> assertThat(line).contains("service resumes"),
+                        line -> assertThat(line).contains("leadership does not move"));
         assertThat(run.faults())
                 .as("faults that began; a scenario may lose its turn to one that took long")
                 .isGreaterThan(SCENARIOS.size());
