@@ -53,19 +53,14 @@ public final class InjectedFaults {
     }
 
     private String reason(String scenario) {
-        boolean isPlanned = plan.steps().stream()
-                .anyMatch(step ->
-                        step instanceof Step.Begin begin && begin.scenario().equals(scenario));
-        return reasons.getOrDefault(
-                scenario,
-                isPlanned ? "the run ended before its turn" : "its turn is too short for a fault; raise --duration");
+        return reasons.getOrDefault(scenario, "the run ended before its turn");
     }
 
-    /** Returns a judgement that is undecided if the plan has faults and none was injected. */
+    /** Returns a judgement that is undecided if no fault was injected. */
     public Judgement judgement() {
         Findings findings = new Findings("the run injects a fault");
         findings.checked(injected.size());
-        if (injected.isEmpty() && !plan.steps().isEmpty()) {
+        if (injected.isEmpty()) {
             findings.undecided("no fault was injected, so the run has not tested recovery: "
                     + String.join(", ", scenariosWithoutFault())
                     + "; check the nodes' logs, and repeat the run with a longer --duration or on a less busy machine");

@@ -103,7 +103,7 @@ public final class Schedule {
     private void fillWithSeries(Scenario scenario, int fromMs, int toMs) {
         int quietMs = scenario.quiet().fromMs();
         int kinds = scenario.faults().kinds();
-        int count = Math.min(kinds, (toMs - fromMs) / (scenario.hold().fromMs() + quietMs));
+        int count = Math.clamp((toMs - fromMs) / (scenario.hold().fromMs() + quietMs), 1, kinds);
         int first = count == kinds ? 0 : random.nextInt(kinds);
         for (int i = 0; i < count; i++) {
             int eachMs = (toMs - fromMs) / count;
@@ -130,7 +130,8 @@ public final class Schedule {
             int lane = earliest(free);
             int begin = free[lane];
             int end = begin + scenario.hold().draw(random);
-            if (end + scenario.quiet().fromMs() > toMs) {
+            // Each scenario gets a fault, even if the pause after it must be cut short.
+            if (turn > firstTurn && end + scenario.quiet().fromMs() > toMs) {
                 return;
             }
             active.removeIf(other -> other.untilMs() <= begin);

@@ -60,10 +60,9 @@ class InjectedFaultsTest {
     }
 
     @Test
-    void aPlanWithoutFaultsPassesAndItsScenarioIsNamed() {
+    void aPlanWithoutFaultsDoesNotPass() {
         InjectedFaults none = new InjectedFaults(new Plan(List.of(), LENGTH, List.of("freeze"), List.of()));
 
-        assertThat(none.judgement().passed()).isTrue();
-        assertThat(none.scenariosWithoutFault()).singleElement().asString().startsWith("freeze (its turn is too short");
+        assertThat(none.judgement().passed()).isFalse();
     }
 }

@@ -71,6 +71,17 @@ class ScheduleTest {
                         scenario.checksAvailability() ? scenario.faults().kinds() : 21);
     }
 
+    @ParameterizedTest
+    @MethodSource("scenarios")
+    void theShortestRunHasAFaultThatEndsInTime(Scenario scenario) throws Exception {
+        Duration shortest = Duration.ofSeconds(20);
+        Seeds.run(scenario.name(), 200, random -> {
+            Plan plan = Schedule.of(List.of(scenario), new Powers(3, EVERYTHING), shortest, random.nextLong());
+
+            assertThat(plan.steps()).isNotEmpty().allMatch(step -> step.at().compareTo(shortest) <= 0);
+        });
+    }
+
     @Test
     void twentySecondsForEachFaultSufficeForAllFaultsOfAvailability() {
         Duration duration = Duration.ofSeconds(43 * 20 + 2);
