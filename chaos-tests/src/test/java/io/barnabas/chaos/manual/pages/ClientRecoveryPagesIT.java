@@ -39,9 +39,9 @@ class ClientRecoveryPagesIT {
         Symptom.of(REMOTE_STORAGE).awaitFrom(node1, "barnabas status | grep orders");
 
         Walk page = site.open(REMOTE_STORAGE);
-        page.next("partition describe").anyNumbers().on("node1");
+        page.next("partition describe").varying("0 0 # # # # # # the").on("node1");
         node1.run("mv -T /mnt/shared/unmounted /mnt/shared/barnabas");
-        page.next("status").repeated().anyNumbers().on("node1");
+        page.next("status").repeated().on("node1");
         node1.await("find /mnt/shared/barnabas -name '*200-*.segment' | grep orders");
     }
 

@@ -44,8 +44,8 @@ class ClusterRecoveryPagesIT {
     private static void examine(Site site) throws IOException {
         Walk slow = site.open(SLOW_CLUSTER);
         slow.next("status").repeated().on("node1");
-        slow.next("top").anyNumbers().on("node1");
-        slow.next("/metrics").anyNumbers().on("node1", "node2", "node3");
+        slow.next("top").varying("node1:9092 #", "orders #").on("node1");
+        slow.next("/metrics").on("node1", "node2", "node3");
 
         Walk bundle = site.open(SUPPORT_BUNDLE);
         bundle.next("journalctl").skip("the machines have no systemd");
@@ -73,8 +73,8 @@ class ClusterRecoveryPagesIT {
 
         Walk page = site.open(MAJORITY_LOST);
         site.machine("node1").stop();
-        page.next("--dry-run").anyNumbers().on("node1");
-        page.next("quorum recover").typing("recover").anyNumbers().on("node1");
+        page.next("--dry-run").varying("entry #").on("node1");
+        page.next("quorum recover").typing("recover").on("node1");
         page.next("node start").inBackgroundOn("node1");
         page.next("confirm-settings").on("node1");
         page.next("quorum format").inBackgroundOn("node2", "node3");

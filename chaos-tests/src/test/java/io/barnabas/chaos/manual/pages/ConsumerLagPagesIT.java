@@ -63,7 +63,7 @@ class ConsumerLagPagesIT {
     }
 
     private void noMembers() {
-        page.next("group lag").anyNumbers().on("node1");
+        page.next("group lag").on("node1");
         page.next("group describe").on("node1");
     }
 
@@ -85,7 +85,7 @@ class ConsumerLagPagesIT {
         node1.run(PRODUCE);
         Job consumer = client("consume billing-1");
         Site.await().untilAsserted(() -> assertThat(verdicts()).containsExactly("stalled", "ok", "ok"));
-        page.next("transaction hanging").anyNumbers().on("node1");
+        page.next("transaction hanging").varying("orders:0 236 119 #").on("node1");
         page.next("transaction abort").on("node1");
         node1.await(CAUGHT_UP);
         producer.kill();
@@ -100,13 +100,13 @@ class ConsumerLagPagesIT {
         node1.await(
                 PRODUCE
                         + "; barnabas partition describe orders:0 --output json | jq -e '[.. | .localStart? // empty] | max > 400'");
-        page.next("partition describe").repeated().anyNumbers().on("node1");
+        page.next("partition describe").repeated().varying("0 # # # # # # # -").on("node1");
     }
 
     private void stuckPartition() {
         Job consumer = client("stuck billing-1");
         Site.await().untilAsserted(() -> assertThat(verdicts()).containsExactly("stalled", "ok", "ok"));
-        page.next("group lag").anyNumbers().on("node1");
+        page.next("group lag").varying("orders 0 # # # stalled", "# # 0 ok").on("node1");
         assertThat(node1.run("barnabas transaction hanging")).doesNotContain("orders");
         consumer.stop();
     }
@@ -124,7 +124,7 @@ class ConsumerLagPagesIT {
 
     private void slowConsumers() {
         client("slow billing-1");
-        page.next("group lag").repeated().anyNumbers().on("node1");
+        page.next("group lag").repeated().varying("orders 0 # # # lagging").on("node1");
         page.next("/api/v1/clients").repeated().on("node1");
     }
 

@@ -67,7 +67,7 @@ class InstallPagesIT {
         for (String name : NODES) {
             site.machine(name).inBackground(RUN_UNIT);
         }
-        page.next("barnabas status").repeated().anyNumbers().on("node1");
+        page.next("barnabas status").repeated().on("node1");
 
         other.run("echo hello | barnabas produce greetings --bootstrap-server node2:9092");
         assertThat(other.run("kcat -b node3:9092 -C -t greetings -e -q")).isEqualTo("hello\n");
@@ -83,9 +83,9 @@ class InstallPagesIT {
     @TestsPage("operate/local-cluster.md")
     void aLocalClusterStartsAndStops(Site site) throws IOException {
         Walk page = site.open("operate/local-cluster.md");
-        page.next("quorum bootstrap").anyNumbers().on("node1");
-        page.next("barnabas status").anyNumbers().on("node1");
-        page.next("quorum stop").anyNumbers().on("node1");
+        page.next("quorum bootstrap").on("node1");
+        page.next("barnabas status").on("node1");
+        page.next("quorum stop").on("node1");
 
         site.machine("node1").run("! curl --silent http://127.0.0.1:9090/health/live");
     }

@@ -28,23 +28,26 @@ class MaintenancePagesIT {
         node1.run("seq 1000 | barnabas produce orders");
 
         Walk factor = site.open("operate/change-replication-factor.md");
-        factor.next("topic alter").anyNumbers().on("node1");
+        factor.next("topic alter").on("node1");
         factor.next("config set").on("node1");
-        factor.next("topic describe").repeated().anyNumbers().on("node1");
+        factor.next("topic describe")
+                .repeated()
+                .varying("# [#, #, #] [#, #, #]")
+                .on("node1");
 
         Walk restart = site.open("operate/restart-nodes.md");
-        restart.next("barnabas status").repeated().anyNumbers().on("node2");
-        restart.next("node drain 2").anyNumbers().on("node2");
+        restart.next("barnabas status").repeated().on("node2");
+        restart.next("node drain 2").on("node2");
         site.machine("node2").stop();
-        restart.next("node start").anyNumbers().inBackgroundOn("node2");
+        restart.next("node start").inBackgroundOn("node2");
         restart.next("/health/ready").on("node2");
-        restart.next("--undo").anyNumbers().on("node2");
-        restart.next("barnabas status").repeated().anyNumbers().on("node2");
+        restart.next("--undo").on("node2");
+        restart.next("barnabas status").repeated().on("node2");
 
         Walk address = site.open("operate/change-a-node-address.md");
         site.machine("node3").stop();
         change(site.machine("node3"), address.file("properties"));
-        address.next("node start").anyNumbers().inBackgroundOn("node3");
+        address.next("node start").inBackgroundOn("node3");
         address.next("quorum status").repeated().on("node1");
 
         // The steps for a quorum leader of an earlier release work with this release too.
@@ -70,7 +73,7 @@ class MaintenancePagesIT {
         node1.stop();
         disk.next("node start").inBackgroundOn("node1");
         disk.next("move-dir").on("node1");
-        disk.next("log-dirs").repeated().anyNumbers().on("node1");
+        disk.next("log-dirs").repeated().varying("online 1 # # #").on("node1");
         node1.await("ls /mnt/disk1/partitions/*/log/*.log");
 
         Walk offsets = site.open("operate/reset-offsets.md");

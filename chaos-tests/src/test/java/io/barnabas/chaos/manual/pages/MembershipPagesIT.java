@@ -35,17 +35,17 @@ class MembershipPagesIT {
         Walk add = site.open("operate/add-a-node.md");
         site.machine("node4").write(Machine.SETTINGS, add.file("properties"));
         add.next("quorum format").on("node4");
-        add.next("node start").anyNumbers().inBackgroundOn("node4");
-        add.next("balance --apply").anyNumbers().on("node1");
-        add.next("node list").repeated().anyNumbers().on("node1");
+        add.next("node start").inBackgroundOn("node4");
+        add.next("balance --apply").on("node1");
+        add.next("node list").repeated().varying("live # 3").on("node1");
         assertThat(node1.run("kcat -b node1:9092 -L -t orders")).containsPattern("isrs: [\\d,]*4");
 
         Walk remove = site.open("operate/remove-a-node.md");
-        remove.next("--dry-run").anyNumbers().on("node1");
-        remove.next("--keep-running").anyNumbers().on("node1");
+        remove.next("--dry-run").varying("orders:# moves to nodes [#, #, #]").on("node1");
+        remove.next("--keep-running").on("node1");
         site.machine("node3").stop();
         node1.await("barnabas node list >nodes; ! grep node3 nodes");
-        remove.next("node list").anyNumbers().on("node1");
+        remove.next("node list").varying("live # 4").on("node1");
 
         node1.await("barnabas status");
         assertThat(node1.run("barnabas quorum status"))
@@ -70,15 +70,19 @@ class MembershipPagesIT {
         node4.await("curl --silent --fail http://127.0.0.1:9090/health/ready");
 
         Walk rebalance = site.open("operate/rebalance.md");
-        rebalance.next("barnabas balance").repeated().anyNumbers().on("node1");
-        rebalance.next("--apply").anyNumbers().on("node1");
-        rebalance.next("barnabas balance").repeated().anyNumbers().on("node1");
+        rebalance
+                .next("barnabas balance")
+                .repeated()
+                .varying("orders:# #,#,# -> #,#,#")
+                .on("node1");
+        rebalance.next("--apply").on("node1");
+        rebalance.next("barnabas balance").repeated().on("node1");
 
         node1.run("barnabas partition move orders:0 --to 1,2,3");
         Walk move = site.open("operate/move-partitions.md");
         move.next("--dry-run").on("node1");
         move.next("partition move").on("node1");
-        move.next("partition elect").anyNumbers().on("node1");
+        move.next("partition elect").on("node1");
         move.next("topic describe").repeated().on("node1");
 
         Walk voters = site.open("operate/change-voters.md");

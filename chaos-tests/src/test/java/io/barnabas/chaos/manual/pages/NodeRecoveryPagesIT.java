@@ -72,7 +72,7 @@ class NodeRecoveryPagesIT {
         Job node = page.next("node start").inBackgroundOn("node2");
         Symptom.of(METADATA_LOST).assertIn(node.output());
         Site.await().until(() -> node.output().contains("votes in the metadata quorum again"));
-        page.next("quorum status").repeated().anyNumbers().on("node1");
+        page.next("quorum status").repeated().varying("voter # 0").on("node1");
         node2.run("test -d /var/lib/barnabas/metadata-damaged");
         page.next("metadata-damaged").repeated().on("node2");
     }

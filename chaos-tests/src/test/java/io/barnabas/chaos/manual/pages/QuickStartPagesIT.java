@@ -30,9 +30,9 @@ class QuickStartPagesIT {
         page.next("start").inBackgroundOn("node1");
         page.next("topic create").on("node1");
         page.next("tail").on("node1");
-        Commands join = page.next("--join").anyNumbers();
+        Commands join = page.next("--join");
         join.inBackgroundOn("node1");
-        join.inBackgroundOn("node1");
+        join.varying("127.0.0.1:#", "Node: #").inBackgroundOn("node1");
         page.next("topic alter").on("node1");
         // The new nodes become voters one after the other. A test, unlike a reader, could kill one in between.
         machine.await(
@@ -52,9 +52,9 @@ class QuickStartPagesIT {
         page.next("start").inBackgroundOn("node1");
         assertThat(site.open("use/connect-a-client.md").next("kcat").on("node1"))
                 .contains("two coffees");
-        Commands join = page.next("--join").anyNumbers();
+        Commands join = page.next("--join");
         join.inBackgroundOn("node1");
-        join.inBackgroundOn("node1");
+        join.varying("127.0.0.1:#").inBackgroundOn("node1");
         page.restOn("node1");
 
         assertThat(site.machine("node1").await("barnabas status")).contains("3 nodes");

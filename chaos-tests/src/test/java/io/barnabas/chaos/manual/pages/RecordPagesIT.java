@@ -24,7 +24,7 @@ class RecordPagesIT {
 
         Walk page = site.open("use/produce-and-consume.md");
         site.machine("node1").write("orders.jsonl", page.file("json"));
-        page.next("topic create").anyNumbers().on("node1");
+        page.next("topic create").varying("replication factor #").on("node1");
         page.next("produce").on("node1");
         assertThat(page.next("tail").on("node1")).doesNotContain("bob");
         assertThat(page.next("consume").on("node1")).contains("coffee", "tea", "cake");

@@ -40,7 +40,7 @@ class SecurityPagesIT {
         page.next("--join").on("node2", "node3");
         page.next("node start").inBackgroundOn("node1", "node2", "node3");
         page.next("admin.properties").on("node1");
-        page.next("status").repeated().anyNumbers().on("node1");
+        page.next("status").repeated().on("node1");
 
         Walk certificates = site.open("operate/replace-a-certificate.md");
         renewCertificates(site, certificates);
@@ -73,7 +73,7 @@ class SecurityPagesIT {
                 """);
 
         page.next("config set").on("node1");
-        page.next("-issuer").repeated().anyNumbers().on("node1");
+        page.next("-issuer").repeated().on("node1");
     }
 
     @Test
@@ -90,7 +90,7 @@ class SecurityPagesIT {
         page.next("join-token").on("node1");
         page.next("--join").on("node2", "node3");
         page.next("node start").inBackgroundOn("node1", "node2", "node3");
-        page.next("status").repeated().anyNumbers().on("node1");
+        page.next("status").repeated().on("node1");
 
         assertThat(node1.run("barnabas partition tail kept --from beginning --no-follow" + AS_ADMIN)
                         .lines())

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs the pages on upgrades. The previous release is this build with one feature level less, which is enough for the
- * commands and their output. {@code .ci/upgrade} tests the formats against a real earlier release.
+ * commands and their output. {@code .ci/run upgrade} tests the formats against a real earlier release.
  */
 @Tag("manual")
 @ExtendWith(SiteExtension.class)
@@ -37,19 +37,19 @@ class UpgradePagesIT {
         node1.run("barnabas topic create orders --partitions 3; seq 100 | barnabas produce orders");
 
         Walk upgrade = site.open("operate/upgrade.md");
-        upgrade.next("status").anyNumbers().on("node1");
+        upgrade.next("status").on("node1");
         Replacement install = Replacement.of(site, upgrade);
         install.on("node1");
 
         Walk rollBack = site.open("operate/roll-back.md");
-        rollBack.next("upgrade status").anyNumbers().on("node1");
+        rollBack.next("upgrade status").on("node1");
         Replacement.of(site, rollBack).on("node1");
-        assertThat(rollBack.next("upgrade status").anyNumbers().on("node1")).contains("finished");
+        assertThat(rollBack.next("upgrade status").on("node1")).contains("finished");
 
         NODES.forEach(install::on);
-        upgrade.next("upgrade status").anyNumbers().on("node1");
-        upgrade.next("upgrade finish").anyNumbers().on("node1");
-        upgrade.next("upgrade status").repeated().anyNumbers().on("node1");
+        upgrade.next("upgrade status").on("node1");
+        upgrade.next("upgrade finish").on("node1");
+        upgrade.next("upgrade status").repeated().on("node1");
         assertThat(node1.run("barnabas partition tail orders --from beginning --no-follow")
                         .lines())
                 .hasSize(100);
@@ -66,8 +66,8 @@ class UpgradePagesIT {
             return new Replacement(
                     site,
                     page.next("/opt/barnabas.previous"),
-                    page.next("node start").anyNumbers(),
-                    page.next("/health/ready").repeated().anyNumbers());
+                    page.next("node start").varying("node # serves"),
+                    page.next("/health/ready").repeated());
         }
 
         void on(String machine) {

@@ -19,12 +19,13 @@ public final class Commands {
     private String input = "";
     private int exitCode;
     private boolean isRepeated;
-    private boolean allowsAnyNumbers;
+    private ShownOutput shown;
 
     Commands(Site site, Block block) {
         this.site = site;
         this.block = block;
         this.script = block.text();
+        this.shown = block.output();
     }
 
     /** Expects this exit code. The block ends with the first command that fails. */
@@ -45,9 +46,11 @@ public final class Commands {
         return this;
     }
 
-    /** Lets the numbers in the output differ from those of the page. */
-    public Commands anyNumbers() {
-        allowsAnyNumbers = true;
+    /** Lets the numbers differ that these fragments of the page's output mark with {@code #}. */
+    public Commands varying(String... fragments) {
+        for (String fragment : fragments) {
+            shown = shown.varying(fragment);
+        }
         return this;
     }
 
@@ -106,7 +109,7 @@ public final class Commands {
     }
 
     private void assertShown(Job job) {
-        assertThat(block.output().missingFrom(job.output(), allowsAnyNumbers))
+        assertThat(shown.missingFrom(job.output()))
                 .as("a line that %s shows, but that is not in the output of %s", block.place(), job)
                 .isEmpty();
     }

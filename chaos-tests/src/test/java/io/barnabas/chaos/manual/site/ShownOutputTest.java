@@ -1,6 +1,7 @@
 package io.barnabas.chaos.manual.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,20 @@ class ShownOutputTest {
         assertThat(shown.missingFrom("node 2 is down\n5 records lost")).contains("0 records lost");
         assertThat(shown.missingFrom("0 records lost\nnode 2 is down")).contains("0 records lost");
         assertThat(shown.missingFrom("node 2 is down for good\n0 records lost")).contains("node 2 is down");
-        assertThat(shown.missingFrom("node 3 is down\n5 records lost", true)).isEmpty();
+        assertThat(shown.asExample().missingFrom("node 3 is down\n5 records lost"))
+                .isEmpty();
+    }
+
+    @Test
+    void onlyTheMarkedNumbersMayDiffer() {
+        ShownOutput table = new ShownOutput("orders  leader 2  3 replicas\nvisits  leader 1  3 replicas");
+        ShownOutput shown = table.varying("leader # 3");
+
+        assertThat(shown.missingFrom("orders leader 12 3 replicas\nvisits leader 2 3 replicas"))
+                .isEmpty();
+        assertThat(shown.missingFrom("orders leader 2 3 replicas\nvisits leader 1 2 replicas"))
+                .contains("visits leader # 3 replicas");
+        assertThat(shown.missingFrom("orders leader none 3 replicas")).contains("orders leader # 3 replicas");
+        assertThatThrownBy(() -> table.varying("follower #")).hasMessageContaining("marks no number");
     }
 }

@@ -23,7 +23,7 @@ public record Symptom(String page, ShownOutput shown) {
 
     /** Fails unless a text shows the symptom. Its numbers, such as offsets and counts, may differ. */
     public void assertIn(String printed) {
-        assertThat(shown.missingFrom(printed, true))
+        assertThat(shown.asExample().missingFrom(printed))
                 .as("a line of the symptom in %s that is not in:%n%s", page, printed)
                 .isEmpty();
     }
