@@ -262,9 +262,12 @@ public final class ChaosRun {
      * starting node, and the run would measure the machine instead of the cluster's recovery.
      */
     private int ease() {
-        boolean crowded =
-                (options.nodes() > FEW_NODES || needs(Fault.Needs.BUCKET) || testsBalancer() || checksAvailability())
-                        && options.nodes() > Runtime.getRuntime().availableProcessors();
+        boolean crowded = (options.nodes() > FEW_NODES
+                        || needs(Fault.Needs.BUCKET)
+                        || needs(Fault.Needs.RELEASE)
+                        || testsBalancer()
+                        || checksAvailability())
+                && options.nodes() > Runtime.getRuntime().availableProcessors();
         return crowded ? CROWDED_EASE : 1;
     }
 
