@@ -335,6 +335,11 @@ public final class ChaosCluster implements AutoCloseable {
         return new TreeSet<>(members);
     }
 
+    /** Returns all nodes, also the spare ones. */
+    public List<ChaosNode> nodes() {
+        return List.copyOf(nodes);
+    }
+
     /** Returns the node with this id. */
     public ChaosNode node(int id) {
         return nodes.get(id - 1);

@@ -3,62 +3,103 @@ package io.barnabas.chaos.rules.everything;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The action of a step. Each is allowed in any state, so that a plan stays valid when steps are removed. */
 public enum Action {
-    KILL(Kind.FAULT),
-    STOP(Kind.FAULT),
-    FREEZE(Kind.FAULT),
-    CUT_POWER(Kind.FAULT),
-    FILL_DISK(Kind.FAULT),
-    STALL_DISK(Kind.FAULT),
-    ISOLATE(Kind.FAULT),
+    KILL(Kind.FAULT, Need.NODES),
+    STOP(Kind.FAULT, Need.NODES),
+    FREEZE(Kind.FAULT, Need.NODES),
+    CUT_POWER(Kind.FAULT, Need.NODES),
+    FILL_DISK(Kind.FAULT, Need.NODES),
+    STALL_DISK(Kind.FAULT, Need.NODES),
+    ISOLATE(Kind.FAULT, Need.NODES),
     /** Cuts the link between a node and the next one. */
-    CUT_LINK(Kind.FAULT),
-    WRONG_MTU(Kind.FAULT),
+    CUT_LINK(Kind.FAULT, Need.NODES),
+    WRONG_MTU(Kind.FAULT, Need.NODES),
+    WRONG_CLOCK(Kind.FAULT, Need.NODES),
+    UNMOUNT_BUCKET(Kind.FAULT, Need.TIERING),
+    ISOLATE_STANDBY(Kind.FAULT, Need.STANDBY),
+    /** Cuts the power of the second cluster, and starts it again. */
+    CRASH_STANDBY(Kind.FAULT, Need.STANDBY),
 
     /** Restarts a node on an empty disk, and keeps the real one. */
-    EMPTY_MOUNT(Kind.MISTAKE),
+    EMPTY_MOUNT(Kind.MISTAKE, Need.NODES),
     /** Takes the snapshot for {@link #RESTORE_COPY}. */
-    COPY_DISK(Kind.MISTAKE),
-    LOSE_DIRECTORY(Kind.MISTAKE),
-    RECOVER_PARTITIONS(Kind.MISTAKE),
-    RECOVER_QUORUM(Kind.MISTAKE),
+    COPY_DISK(Kind.MISTAKE, Need.NODES),
+    /** Cuts the power of a node, which then starts without a directory. */
+    LOSE_DIRECTORY(Kind.MISTAKE, Need.NODES),
+    RECOVER_PARTITIONS(Kind.MISTAKE, Need.TOPIC),
+    RECOVER_QUORUM(Kind.MISTAKE, Need.NODES),
 
     JOIN(Kind.OPERATION),
-    DECOMMISSION(Kind.OPERATION),
-    MOVE(Kind.OPERATION),
-    SET_REPLICAS(Kind.OPERATION),
-    ADD_PARTITIONS(Kind.OPERATION),
-    RECREATE_TOPIC(Kind.OPERATION),
+    DECOMMISSION(Kind.OPERATION, Need.NODES),
+    MOVE(Kind.OPERATION, Need.TOPIC, Need.NODES),
+    SET_REPLICAS(Kind.OPERATION, Need.TOPIC),
+    ADD_PARTITIONS(Kind.OPERATION, Need.TOPIC),
+    RECREATE_TOPIC(Kind.OPERATION, Need.TOPIC),
     BALANCE(Kind.OPERATION),
+    /** Writes the file for {@link #APPLY}. */
+    EXPORT(Kind.OPERATION),
+    /** Looks up the key of the topic's newest record. */
+    GET(Kind.OPERATION, Need.TOPIC),
+    /** Restores a topic from the bucket, under a new name. */
+    RESTORE_TOPIC(Kind.OPERATION, Need.TOPIC, Need.TIERING),
+    BURST(Kind.OPERATION),
 
-    START(Kind.SEQUEL),
-    THAW(Kind.SEQUEL),
-    FREE_DISK(Kind.SEQUEL),
-    RECONNECT(Kind.SEQUEL),
-    RETURN_DISK(Kind.SEQUEL),
-    RESTORE_COPY(Kind.SEQUEL);
+    FAIL_OVER(Kind.FAILOVER, Need.STANDBY),
+    /** A failover that drains the link first. */
+    SWITCH_OVER(Kind.FAILOVER, Need.STANDBY),
+
+    START(Kind.SEQUEL, Need.NODES),
+    THAW(Kind.SEQUEL, Need.NODES),
+    FREE_DISK(Kind.SEQUEL, Need.NODES),
+    RECONNECT(Kind.SEQUEL, Need.NODES),
+    RESET_CLOCK(Kind.SEQUEL, Need.NODES),
+    MOUNT_BUCKET(Kind.SEQUEL, Need.TIERING),
+    RECONNECT_STANDBY(Kind.SEQUEL, Need.STANDBY),
+    RETURN_DISK(Kind.SEQUEL, Need.NODES),
+    RESTORE_COPY(Kind.SEQUEL, Need.NODES),
+    APPLY(Kind.SEQUEL),
+    REVERSE(Kind.SEQUEL, Need.STANDBY);
 
     public enum Kind {
         FAULT,
         MISTAKE,
         OPERATION,
+        /** Has an effect only once in a plan. */
+        FAILOVER,
         /** Is drawn only as the sequel of another action. */
         SEQUEL
     }
 
+    /** An argument of the step, or a feature of the plan. */
+    enum Need {
+        NODES,
+        TOPIC,
+        TIERING,
+        STANDBY
+    }
+
     private final Kind kind;
 
-    Action(Kind kind) {
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
+    private final Set<Need> needs;
+
+    Action(Kind kind, Need... needs) {
         this.kind = kind;
+        this.needs = Set.of(needs);
     }
 
     public Kind kind() {
         return kind;
     }
 
-    /** Returns the action that usually follows on the same node, a few steps later. */
+    boolean needs(Need need) {
+        return needs.contains(need);
+    }
+
+    /** Returns the action that usually follows a few steps later, on the same node. */
     Optional<Action> sequel() {
         return Optional.ofNullable(
                 switch (this) {
@@ -66,19 +107,15 @@ public enum Action {
                     case FREEZE -> THAW;
                     case FILL_DISK -> FREE_DISK;
                     case ISOLATE, CUT_LINK, WRONG_MTU -> RECONNECT;
+                    case WRONG_CLOCK -> RESET_CLOCK;
+                    case UNMOUNT_BUCKET -> MOUNT_BUCKET;
+                    case ISOLATE_STANDBY -> RECONNECT_STANDBY;
                     case EMPTY_MOUNT -> RETURN_DISK;
                     case COPY_DISK -> RESTORE_COPY;
+                    case EXPORT -> APPLY;
+                    case FAIL_OVER, SWITCH_OVER -> REVERSE;
                     default -> null;
                 });
-    }
-
-    boolean needsTopic() {
-        return EnumSet.of(MOVE, SET_REPLICAS, ADD_PARTITIONS, RECREATE_TOPIC, RECOVER_PARTITIONS)
-                .contains(this);
-    }
-
-    boolean needsNodes() {
-        return this == MOVE || !(needsTopic() || this == JOIN || this == BALANCE);
     }
 
     /** Returns the values of which the action needs one; empty if it takes none. */
@@ -87,16 +124,23 @@ public enum Action {
             case SET_REPLICAS -> List.of("1", "2", "3");
             case ADD_PARTITIONS -> List.of("4", "5");
             case LOSE_DIRECTORY -> List.of("replicas", "journal", "index", "metadata", "partitions");
+            case WRONG_CLOCK -> List.of("ahead", "behind");
+            case BURST -> List.of("topics", "groups", "producers");
+            case FAIL_OVER -> List.of("restart-producers", "forget-producers");
             default -> List.of();
         };
     }
 
-    boolean isCommand() {
-        return (kind == Kind.OPERATION && this != JOIN) || this == RECOVER_PARTITIONS || this == RECOVER_QUORUM;
+    /** Whether the action runs a command that an operator may interrupt. */
+    boolean isInterruptible() {
+        return canRunInBackground()
+                || kind == Kind.FAILOVER
+                || EnumSet.of(RECOVER_PARTITIONS, RECOVER_QUORUM, DECOMMISSION, RECREATE_TOPIC, RESTORE_TOPIC, REVERSE)
+                        .contains(this);
     }
 
     /** Whether an operator can go on without waiting for the command. */
     boolean canRunInBackground() {
-        return EnumSet.of(MOVE, SET_REPLICAS, ADD_PARTITIONS, BALANCE).contains(this);
+        return EnumSet.of(MOVE, SET_REPLICAS, ADD_PARTITIONS, BALANCE, APPLY).contains(this);
     }
 }

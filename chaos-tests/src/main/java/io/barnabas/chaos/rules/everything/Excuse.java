@@ -6,20 +6,40 @@ import java.util.Set;
  * A reason for which the manual allows a topic to lose records that were sent before a time.
  *
  * @param topic a name, or {@link #ALL_TOPICS}
+ * @param kept the keys of the records that the cluster has promised to keep all the same
  */
-public record Excuse(Kind kind, String topic, long untilMs) {
+public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept) {
 
     public static final String ALL_TOPICS = "*";
 
     public enum Kind {
         /** The operator deleted the topic. */
         DELETED,
-        /** The operator chose a recovery, which announced a loss. */
+        /** The records are older than the topic's retention. */
+        EXPIRED,
+        /** The operator chose to recover partitions, and the command announced a loss. */
         CHOSEN_RECOVERY,
-        /** {@code status} advised a recovery, which announced a loss. It covers only records that have lost a copy. */
+        /** {@code status} advised that recovery. It covers only records that have lost a copy. */
         ADVISED_RECOVERY,
-        /** A node runs on an old copy of its disk, which the cluster cannot detect. It covers the same records. */
-        OUTDATED_DISK
+        /** The quorum was recovered, and the command announced a loss. */
+        QUORUM_RECOVERY,
+        /** A node runs on an old copy of its disk, which the cluster cannot detect. It covers only records that have lost a copy. */
+        OUTDATED_DISK,
+        /** The standby has taken over without a drain. It may lack records, but the reverse must save them. */
+        FAILOVER;
+
+        /** Whether a log may have lost its end, so that transactions may be incomplete and offsets are used again. */
+        public boolean isDamage() {
+            return this != DELETED && this != EXPIRED && this != FAILOVER;
+        }
+    }
+
+    public Excuse {
+        kept = Set.copyOf(kept);
+    }
+
+    public Excuse(Kind kind, String topic, long untilMs) {
+        this(kind, topic, untilMs, Set.of());
     }
 
     /**
@@ -29,7 +49,12 @@ public record Excuse(Kind kind, String topic, long untilMs) {
      */
     public boolean allowsLossOf(Write write, Set<String> reduced) {
         return covers(write.topic(), write.sentMs())
-                && (kind == Kind.DELETED || kind == Kind.CHOSEN_RECOVERY || reduced.contains(write.key()));
+                && switch (kind) {
+                    case DELETED, EXPIRED, CHOSEN_RECOVERY -> true;
+                    case ADVISED_RECOVERY, OUTDATED_DISK -> reduced.contains(write.key());
+                    case QUORUM_RECOVERY -> !kept.contains(write.key()) || reduced.contains(write.key());
+                    case FAILOVER -> false;
+                };
     }
 
     boolean covers(String name, long atMs) {

@@ -25,21 +25,25 @@ public record PlanStep(
     public PlanStep {
         nodes = List.copyOf(nodes);
         String name = PlanText.word(action);
-        if (action.needsNodes() == nodes.isEmpty()) {
+        if (action.needs(Action.Need.NODES) == nodes.isEmpty()) {
             throw new IllegalArgumentException(name + (nodes.isEmpty() ? " needs nodes" : " takes no nodes"));
         }
         if (nodes.stream().anyMatch(node -> node < 1 || node > RandomPlan.MAX_NODES)) {
             throw new IllegalArgumentException("node ids are from 1 to " + RandomPlan.MAX_NODES);
         }
-        if (action.needsTopic() == topic.isEmpty()) {
+        if (action.needs(Action.Need.TOPIC) == topic.isEmpty()) {
             throw new IllegalArgumentException(name + (topic.isEmpty() ? " needs a topic" : " takes no topic"));
         }
         if (action.choices().isEmpty() ? !value.isEmpty() : !action.choices().contains(value)) {
             throw new IllegalArgumentException("the values of " + name + " are " + action.choices());
         }
         if (manner != Manner.ONCE
-                && !(manner == Manner.BACKGROUND ? action.canRunInBackground() : action.isCommand())) {
+                && !(manner == Manner.BACKGROUND ? action.canRunInBackground() : action.isInterruptible())) {
             throw new IllegalArgumentException(name + " cannot have the manner " + PlanText.word(manner));
         }
+    }
+
+    boolean isHarmful() {
+        return action.kind() == Action.Kind.FAULT || action.kind() == Action.Kind.MISTAKE;
     }
 }

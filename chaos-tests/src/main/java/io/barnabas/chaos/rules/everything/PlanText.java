@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -18,7 +19,8 @@ public final class PlanText {
     public static List<String> lines(RandomPlan plan) {
         List<String> lines = new ArrayList<>();
         lines.add("cluster seed=" + plan.seed() + " codec=" + plan.codec() + " max-value-bytes=" + plan.maxValueBytes()
-                + " balance=" + plan.balanceMode());
+                + " balance=" + plan.balanceMode()
+                + field("features", joined(plan.features().stream().sorted().map(PlanText::word))));
         for (PlanTopic topic : plan.topics()) {
             lines.add(
                     "topic name=" + topic.name() + " partitions=" + topic.partitions() + " replicas=" + topic.replicas()
@@ -90,7 +92,10 @@ public final class PlanText {
         String codec = line.required("codec");
         int maxValueBytes = line.number("max-value-bytes");
         String balance = line.required("balance");
-        return steps -> new RandomPlan(seed, codec, maxValueBytes, balance, topics, steps);
+        Set<RandomPlan.Feature> features = line.list("features")
+                .map(word -> constant(RandomPlan.Feature.values(), word))
+                .collect(Collectors.toSet());
+        return steps -> new RandomPlan(seed, codec, maxValueBytes, balance, features, topics, steps);
     }
 
     private static PlanTopic topic(Line line) {

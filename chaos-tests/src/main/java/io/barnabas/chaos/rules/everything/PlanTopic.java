@@ -11,7 +11,13 @@ public record PlanTopic(String name, int partitions, int replicas, int minInsync
         /** The producer schedules its records. */
         DELAY,
         /** An application copies the records to the topic {@link #copies}, exactly once. */
-        APPLICATION
+        APPLICATION,
+        /** The share group {@link #queue} takes the records. */
+        QUEUE,
+        RETENTION,
+        TIERING,
+        /** The producer starts before the topic is created. */
+        LATE
     }
 
     public PlanTopic {
@@ -25,5 +31,9 @@ public record PlanTopic(String name, int partitions, int replicas, int minInsync
     /** Returns the name of the application's output topic, which is also the name of its group. */
     public String copies() {
         return name + "-copies";
+    }
+
+    public String queue() {
+        return name + "-workers";
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.chaos.rules.everything;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -23,8 +24,9 @@ public final class Shrinker {
             while (from < plan.steps().size() && hasTime.getAsBoolean()) {
                 List<PlanStep> rest = new ArrayList<>(plan.steps());
                 rest.subList(from, Math.min(from + size, rest.size())).clear();
-                if (RandomPlan.hasFault(rest) && fails.test(plan.with(rest))) {
-                    plan = plan.with(rest);
+                Optional<RandomPlan> shorter = plan.with(rest).filter(fails);
+                if (shorter.isPresent()) {
+                    plan = shorter.get();
                 } else {
                     from += size;
                 }

@@ -1,5 +1,9 @@
 package io.barnabas.chaos.rules.everything;
 
+import io.barnabas.chaos.rules.check.Findings;
+import io.barnabas.chaos.rules.check.Place;
+import org.apache.kafka.common.TopicPartition;
+
 /**
  * A record whose fate its producer knows. Times are milliseconds since the start of the plan.
  *
@@ -10,12 +14,18 @@ package io.barnabas.chaos.rules.everything;
  */
 public record Write(String key, String topic, int partition, long offset, long sentMs, boolean isAborted) {
 
-    boolean hasOffset() {
+    public boolean hasOffset() {
         return offset >= 0;
     }
 
-    String describe() {
-        return key + " (" + topic + (hasOffset() ? ":" + partition + " at offset " + offset : "") + ", sent at "
-                + sentMs + " ms)";
+    FinalState.Position position() {
+        return new FinalState.Position(new TopicPartition(topic, partition), offset);
+    }
+
+    void report(Findings findings, String problem) {
+        findings.broken(
+                key + " (" + topic + (hasOffset() ? ":" + partition + " at offset " + offset : "") + ", sent at "
+                        + sentMs + " ms) " + problem,
+                Place.of(topic));
     }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.everything.FinalState;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import java.time.Duration;
@@ -23,11 +22,11 @@ final class Application implements Clients.Client {
     private final KafkaProducer<String, byte[]> producer;
     private boolean isInitialized;
 
-    Application(PlanTopic topic, ChaosCluster cluster) {
+    Application(PlanTopic topic, String bootstrap) {
         this.topic = topic;
-        this.producer = TopicWriter.producer(cluster, topic.copies(), "none");
-        this.consumer = FinalReader.consumer(
-                cluster,
+        this.producer = TopicWriter.producer(bootstrap, topic.copies(), "none");
+        this.consumer = LogReader.consumer(
+                bootstrap,
                 true,
                 Map.of("group.id", topic.copies(), "session.timeout.ms", 6_000, "heartbeat.interval.ms", 1_000));
     }

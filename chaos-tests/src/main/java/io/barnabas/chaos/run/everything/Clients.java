@@ -1,24 +1,21 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
-import io.barnabas.net.Causes;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaException;
 
-/** The clients that run during a plan. They are restarted only after an error, as an application would be. */
+/** The clients that run during a plan. They are restarted only after an error, as an application would be, or by the operator. */
 final class Clients implements AutoCloseable {
 
     /** A step of a client, which is repeated until the plan ends. */
@@ -30,22 +27,34 @@ final class Clients implements AutoCloseable {
         void close();
     }
 
+    enum Role {
+        PRODUCER,
+        /** Keeps running beside the new producer after a failover. */
+        FORGOTTEN_PRODUCER,
+        QUEUE_WORKER,
+        OTHER
+    }
+
     private static final Duration RESTART_PAUSE = Duration.ofMillis(500);
+    private static final Duration FIRST_WRITE = Duration.ofSeconds(90);
 
     private final RandomPlan plan;
-    private final Site site;
-    private final List<Thread> threads = new ArrayList<>();
-    private volatile boolean isStopping;
+    private final Clusters clusters;
+    private final BootstrapName name;
+    private final SplittableRandom seeds;
+    private final List<Runner> runners = new ArrayList<>();
 
-    Clients(RandomPlan plan, Site site) {
+    Clients(RandomPlan plan, Clusters clusters) throws IOException {
         this.plan = plan;
-        this.site = site;
+        this.clusters = clusters;
+        this.seeds = new SplittableRandom(plan.seed());
+        this.name = new BootstrapName(clusters);
     }
 
     /** Returns the settings of all clients, with timeouts that are shorter than a fault. */
-    static Map<String, Object> settings(ChaosCluster cluster, Map<String, Object> more) {
+    static Map<String, Object> settings(String bootstrap, Map<String, Object> more) {
         Map<String, Object> settings = new HashMap<>(Map.of(
-                "bootstrap.servers", cluster.bootstrap(),
+                "bootstrap.servers", bootstrap,
                 "request.timeout.ms", 4_000,
                 "socket.connection.setup.timeout.ms", 1_000,
                 "socket.connection.setup.timeout.max.ms", 2_000,
@@ -55,60 +64,127 @@ final class Clients implements AutoCloseable {
         return settings;
     }
 
-    /** Returns the command that creates a topic. */
-    static String creation(PlanTopic topic) {
-        return "topic create " + topic.name() + " --partitions " + topic.partitions() + " --replication-factor "
-                + topic.replicas()
-                + settings(topic).entrySet().stream()
-                        .map(setting -> " --config " + setting)
-                        .collect(Collectors.joining());
-    }
-
-    private static Map<String, String> settings(PlanTopic topic) {
-        Map<String, String> settings =
-                new TreeMap<>(Map.of("min.insync.replicas", Integer.toString(topic.minInsync())));
-        if (topic.has(PlanTopic.Feature.COMPACTION)) {
-            settings.putAll(
-                    Map.of("cleanup.policy", "compact", "segment.ms", "5000", "min.cleanable.dirty.ratio", "0.01"));
-        }
-        if (topic.has(PlanTopic.Feature.DELAY)) {
-            settings.put("delay.enable", "true");
-        }
-        return settings;
-    }
-
-    /** Creates the topics and starts the clients. */
-    void start() throws InterruptedException {
-        List<NewTopic> topics = new ArrayList<>();
+    void start() {
+        Ledger ledger = clusters.ledger();
+        addProducers();
         for (PlanTopic topic : plan.topics()) {
-            topics.add(
-                    new NewTopic(topic.name(), topic.partitions(), (short) topic.replicas()).configs(settings(topic)));
             if (topic.has(PlanTopic.Feature.APPLICATION)) {
-                topics.add(new NewTopic(topic.copies(), 1, (short) topic.replicas()));
+                runners.add(new Runner(Role.OTHER, () -> new Application(topic, primary())));
+            }
+            if (topic.has(PlanTopic.Feature.QUEUE)) {
+                Set<String> taken = ledger.taken(topic.name());
+                runners.add(new Runner(Role.QUEUE_WORKER, () -> new QueueWorker(topic, primary(), taken)));
             }
         }
-        try (Admin admin = site.cluster().admin()) {
-            admin.createTopics(topics).all().get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("cannot create the topics: " + Causes.message(e), e);
+        runners.add(new Runner(Role.OTHER, () -> new EndOffsetReader(plan, primary(), ledger)));
+        if (plan.has(RandomPlan.Feature.SCHEMAS)) {
+            SplittableRandom random = seeds.split();
+            runners.add(new Runner(
+                    Role.OTHER, () -> new SchemaWriter(clusters.primary().cluster(), ledger, random)));
         }
-        SplittableRandom seeds = new SplittableRandom(plan.seed());
+        resume();
+    }
+
+    private void addProducers() {
+        String bootstrap = clusters.standby().isPresent() ? name.address() : primary();
         for (PlanTopic topic : plan.topics()) {
             SplittableRandom random = seeds.split();
-            keepRunning(() -> new TopicWriter(plan, topic, site, random));
-            if (topic.has(PlanTopic.Feature.APPLICATION)) {
-                keepRunning(() -> new Application(topic, site.cluster()));
-            }
+            runners.add(new Runner(
+                    Role.PRODUCER, () -> new TopicWriter(plan, topic, bootstrap, clusters.ledger(), random)));
         }
-        keepRunning(() -> new EndOffsetReader(plan, site));
     }
 
-    private void keepRunning(Supplier<Client> clients) {
-        threads.add(Thread.ofPlatform().daemon().start(() -> {
+    /** Starts the clients that are stopped. */
+    void resume() {
+        runners.stream().filter(runner -> runner.mustStop).forEach(Runner::start);
+    }
+
+    private String primary() {
+        return clusters.primary().cluster().bootstrap();
+    }
+
+    /** Waits until each topic's producer has a new acknowledgement, and returns the topics without one. */
+    List<String> awaitWrites() throws InterruptedException {
+        Ledger ledger = clusters.ledger();
+        long sinceMs = ledger.nowMs();
+        List<String> waiting =
+                new ArrayList<>(plan.topics().stream().map(PlanTopic::name).toList());
+        ledger.await(FIRST_WRITE, () -> {
+            waiting.removeIf(topic -> ledger.acknowledged(topic).anyMatch(write -> write.sentMs() >= sinceMs));
+            return waiting.isEmpty();
+        });
+        return waiting;
+    }
+
+    /** Moves the clients to the new primary, without waiting for them. */
+    void followFailover(boolean forgetsProducers) {
+        if (forgetsProducers) {
+            with(Role.PRODUCER).forEach(runner -> runner.role = Role.FORGOTTEN_PRODUCER);
+        }
+        with(Role.PRODUCER, Role.QUEUE_WORKER, Role.OTHER).forEach(runner -> runner.mustRestart = true);
+        if (forgetsProducers) {
+            addProducers();
+            resume();
+        }
+    }
+
+    /** Ends the forgotten producers, and restarts all other clients. */
+    void restartAll() throws InterruptedException {
+        stop(Role.values());
+        runners.removeAll(with(Role.FORGOTTEN_PRODUCER));
+        resume();
+    }
+
+    /**
+     * Stops these clients, and waits for them.
+     *
+     * @throws IllegalStateException when one has ended earlier, by an unexpected error
+     */
+    void stop(Role... roles) throws InterruptedException {
+        with(roles).forEach(runner -> runner.mustStop = true);
+        for (Runner runner : with(roles)) {
+            runner.await();
+        }
+    }
+
+    private List<Runner> with(Role... roles) {
+        return runners.stream()
+                .filter(runner -> List.of(roles).contains(runner.role))
+                .toList();
+    }
+
+    @Override
+    public void close() throws IOException {
+        runners.forEach(runner -> runner.mustStop = true);
+        name.close();
+    }
+
+    /** Keeps one client running. */
+    private static final class Runner {
+
+        final Supplier<Client> clients;
+        Role role;
+        volatile boolean mustStop = true;
+        volatile boolean mustRestart;
+        CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
+
+        Runner(Role role, Supplier<Client> clients) {
+            this.role = role;
+            this.clients = clients;
+        }
+
+        void start() {
+            mustStop = false;
+            end = CompletableFuture.runAsync(
+                    this::run, task -> Thread.ofPlatform().daemon().start(task));
+        }
+
+        void run() {
             try {
-                while (!isStopping) {
+                while (!mustStop) {
+                    mustRestart = false;
                     try (Client client = clients.get()) {
-                        while (!isStopping) {
+                        while (!mustStop && !mustRestart) {
                             client.step();
                         }
                     } catch (KafkaException | ExecutionException | IllegalStateException e) {
@@ -117,20 +193,16 @@ final class Clients implements AutoCloseable {
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
+                throw new IllegalStateException("a client was interrupted", e);
             }
-        }));
-    }
-
-    /** Stops the clients, and waits for them. */
-    void stop() throws InterruptedException {
-        close();
-        for (Thread thread : threads) {
-            thread.join();
         }
-    }
 
-    @Override
-    public void close() {
-        isStopping = true;
+        void await() throws InterruptedException {
+            try {
+                end.get();
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("a client has ended: " + e.getCause(), e);
+            }
+        }
     }
 }

@@ -1,9 +1,7 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
-import io.barnabas.chaos.cluster.ChaosNode;
 import io.barnabas.chaos.cluster.HostCommand;
-import io.barnabas.chaos.rules.everything.Observations;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.cli.shared.FileTree;
 import io.barnabas.net.node.data.OfflineLogs;
@@ -13,11 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -113,34 +111,43 @@ final class Disks {
         destroyed.removeAll(kept);
     }
 
-    /** Counts the copies. Running nodes are frozen meanwhile, since a replica that moves could be missed on both disks. */
-    Observations.Copies count() {
-        List<ChaosNode> nodes = IntStream.rangeClosed(1, RandomPlan.MAX_NODES)
-                .mapToObj(cluster::node)
-                .toList();
-        nodes.forEach(ChaosNode::freeze);
+    /** Returns the keys of the records whose last copy the operator has removed. */
+    Set<String> destroyed() {
+        return destroyed;
+    }
+
+    /** Returns the number of disks that have each key. */
+    Map<String, Integer> count() {
         Map<String, Integer> counts = new HashMap<>();
-        nodes.forEach(node -> keysOn(node.id()).forEach(key -> counts.merge(key, 1, Integer::sum)));
-        return new Observations.Copies(counts, reduced(), destroyed);
+        cluster.nodes().forEach(node -> keysOn(node.id()).forEach(key -> counts.merge(key, 1, Integer::sum)));
+        return counts;
+    }
+
+    /** Returns the keys in the replicas of a stopped node, without those that are set aside. */
+    Set<String> keysInReplicas(int node) {
+        Set<String> keys = new HashSet<>();
+        read(cluster.node(node).data(), keys);
+        return keys;
     }
 
     /** Reads all segments on a disk, also those that are set aside, and the journal of a stopped node. */
     private Set<String> keysOn(int node) {
         Set<String> keys = new HashSet<>();
         Path data = cluster.node(node).data();
-        readSegments(data.resolve("partitions").toFile(), keys);
+        forEachFile(data.resolve("partitions").toFile(), ".log", segment -> read(segment, keys));
         if (!cluster.node(node).isRunning()) {
             read(data, keys);
         }
         return keys;
     }
 
-    private static void readSegments(File directory, Set<String> keys) {
+    /** Visits the files with a suffix below a directory, which may be missing or change meanwhile. */
+    static void forEachFile(File directory, String suffix, Consumer<Path> action) {
         for (File file : Objects.requireNonNullElse(directory.listFiles(), new File[0])) {
             if (file.isDirectory()) {
-                readSegments(file, keys);
-            } else if (file.getName().endsWith(".log")) {
-                read(file.toPath(), keys);
+                forEachFile(file, suffix, action);
+            } else if (file.getName().endsWith(suffix)) {
+                action.accept(file.toPath());
             }
         }
     }

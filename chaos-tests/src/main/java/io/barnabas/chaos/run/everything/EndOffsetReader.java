@@ -24,14 +24,14 @@ final class EndOffsetReader implements Clients.Client {
     private final Ledger ledger;
     private final Admin admin;
 
-    EndOffsetReader(RandomPlan plan, Site site) {
+    EndOffsetReader(RandomPlan plan, String bootstrap, Ledger ledger) {
         for (PlanTopic topic : plan.topics()) {
             IntStream.range(0, topic.partitions())
                     .forEach(
                             partition -> request.put(new TopicPartition(topic.name(), partition), OffsetSpec.latest()));
         }
-        this.ledger = site.ledger();
-        this.admin = Admin.create(Clients.settings(site.cluster(), Map.of()));
+        this.ledger = ledger;
+        this.admin = Admin.create(Clients.settings(bootstrap, Map.of()));
     }
 
     @Override

@@ -31,29 +31,25 @@ final class Healing {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Site site;
+    private final Ledger ledger;
     private final Machines machines;
     private final Set<Integer> members;
-    private String lastStatus = "";
     private boolean hasRecoveredQuorum;
 
-    /** @param removed the nodes that were decommissioned */
-    Healing(Site site, Set<Integer> removed) {
+    Healing(Site site, Ledger ledger) {
         this.site = site;
+        this.ledger = ledger;
         this.machines = site.machines();
-        this.members = machines.installed();
-        members.removeAll(removed);
-    }
-
-    String lastStatus() {
-        return lastStatus;
+        this.members = machines.members();
     }
 
     /** Returns whether the cluster has become healthy. */
     boolean run() throws InterruptedException {
-        site.commentary().say("ending all faults");
+        site.bucket().mount();
         for (int node : machines.installed()) {
             machines.reconnect(node);
             machines.thaw(node);
+            site.cluster().clock(node).shift(Duration.ZERO);
             site.cluster().node(node).freeDisk();
         }
         startAll();
@@ -76,6 +72,7 @@ final class Healing {
 
     private boolean followStatus() throws InterruptedException {
         long deadlineMs = nowMs() + TIMEOUT_MS;
+        String lastStatus = "";
         List<String> problems = List.of();
         long sinceMs = nowMs();
         while (nowMs() < deadlineMs) {
@@ -103,6 +100,7 @@ final class Healing {
             members.forEach(machines::start);
             Thread.sleep(PAUSE);
         }
+        ledger.unresolved.add(lastStatus);
         return false;
     }
 
@@ -148,6 +146,6 @@ final class Healing {
     }
 
     private long nowMs() {
-        return site.ledger().nowMs();
+        return ledger.nowMs();
     }
 }

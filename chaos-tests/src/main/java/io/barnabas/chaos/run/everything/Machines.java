@@ -12,7 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -20,6 +23,7 @@ import java.util.TreeSet;
 final class Machines {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+    private static final int LAST_CHARACTERS = 20_000;
     private static final Duration STALL = Duration.ofSeconds(4);
 
     private final ChaosCluster cluster;
@@ -29,7 +33,11 @@ final class Machines {
     private final Set<Integer> running = new TreeSet<>();
     private final Set<Integer> frozen = new TreeSet<>();
     private final Set<Integer> disconnected = new TreeSet<>();
-    private final Set<Integer> mayEnd = new TreeSet<>();
+    private final Set<Integer> retired = new TreeSet<>();
+
+    /** The texts of which one must be in the last lines of a node's log when it ends by itself. */
+    private final Map<Integer, Set<String>> allowedEnds = new HashMap<>();
+
     private final List<Long> crashesMs = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
     private int starts;
@@ -46,6 +54,19 @@ final class Machines {
     /** Returns the nodes that have ever run. */
     Set<Integer> installed() {
         return new TreeSet<>(installed);
+    }
+
+    /** Returns the nodes that have ever run, and were not decommissioned. */
+    Set<Integer> members() {
+        Set<Integer> members = installed();
+        members.removeAll(retired);
+        return members;
+    }
+
+    /** Stops a node that was decommissioned. */
+    void retire(int node) {
+        retired.add(node);
+        stop(List.of(node));
     }
 
     /** Whether all nodes run, and can reach each other. */
@@ -115,7 +136,7 @@ final class Machines {
     }
 
     void fillDisk(int node) {
-        allowEnd(node);
+        allowEnd(node, "No space left on device");
         cluster.node(node).fillDisk();
     }
 
@@ -138,9 +159,9 @@ final class Machines {
         cluster.links().lift(node);
     }
 
-    /** Notes that the plan gives a node a reason to end, now or at a later start. */
-    void allowEnd(int node) {
-        mayEnd.add(node);
+    /** Notes that the plan gives a node a reason to end, now or at a later start, which the node must then name. */
+    void allowEnd(int node, String reason) {
+        allowedEnds.computeIfAbsent(node, _ -> new HashSet<>()).add(reason);
     }
 
     /** Notes the nodes that have ended by themselves. */
@@ -148,10 +169,14 @@ final class Machines {
         for (int node : List.copyOf(running)) {
             if (!cluster.node(node).isRunning()) {
                 running.remove(node);
+                String log = log(node);
+                String last = log.substring(Math.max(0, log.length() - LAST_CHARACTERS));
                 String end = "node " + node + " has ended: "
-                        + log(node).strip().lines().reduce("", (_, last) -> last);
+                        + last.lines()
+                                .filter(line -> line.contains(" ERROR ") || line.startsWith("barnabas:"))
+                                .reduce("no error is logged", (_, line) -> line);
                 commentary.say("  " + end);
-                if (!mayEnd.contains(node)) {
+                if (allowedEnds.getOrDefault(node, Set.of()).stream().noneMatch(last::contains)) {
                     failures.add(end);
                 }
             }

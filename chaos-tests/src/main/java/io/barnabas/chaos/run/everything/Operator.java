@@ -1,18 +1,16 @@
 package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.PlanText;
-import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -21,69 +19,83 @@ final class Operator {
 
     private static final String REAL_DISK = "real-disk";
     private static final String SNAPSHOT = "snapshot";
+    private static final Duration CLOCK_ERROR = Duration.ofHours(30);
 
     private final RandomPlan plan;
+    private final Clusters clusters;
+    private final Clients clients;
+    private final Topics topics;
+    private final Operations operations;
     private final Site site;
     private final ChaosCluster cluster;
     private final Machines machines;
     private final Disks disks;
-    private final List<Thread> background = new ArrayList<>();
-    private final Set<Integer> removed = new TreeSet<>();
 
-    Operator(RandomPlan plan, Site site) {
+    Operator(RandomPlan plan, Clusters clusters, Clients clients, Topics topics) {
+        this.clients = clients;
         this.plan = plan;
-        this.site = site;
+        this.clusters = clusters;
+        this.topics = topics;
+        this.operations = new Operations(plan, clusters);
+        this.site = clusters.first();
         this.cluster = site.cluster();
         this.machines = site.machines();
         this.disks = site.disks();
     }
 
-    /** Carries out all steps, and returns the nodes that were decommissioned. */
-    Set<Integer> run() throws InterruptedException {
+    void run() throws InterruptedException {
         for (PlanStep step : plan.steps()) {
-            site.commentary().say(PlanText.line(step));
-            List<Integer> nodes =
-                    step.nodes().stream().filter(machines.installed()::contains).toList();
-            if (nodes.isEmpty() == step.nodes().isEmpty()) {
-                carryOut(step, nodes);
-            }
+            clusters.commentary().say(PlanText.line(step));
+            carryOut(step);
             Thread.sleep(Duration.ofSeconds(step.pauseSeconds()));
         }
-        for (Thread command : background) {
-            command.join();
-        }
-        return removed;
+        operations.finish();
     }
 
-    private void carryOut(PlanStep step, List<Integer> nodes) throws InterruptedException {
-        String topic = step.topic();
+    private void carryOut(PlanStep step) throws InterruptedException {
         switch (step.action()) {
-            case STOP -> machines.stop(nodes);
-            case CUT_POWER -> machines.cutPower(nodes, Long.hashCode(plan.seed()));
+            case STOP -> machines.stop(step.nodes());
+            case CUT_POWER -> machines.cutPower(step.nodes(), draw());
+            case UNMOUNT_BUCKET -> site.bucket().unmount();
+            case MOUNT_BUCKET -> site.bucket().mount();
             case JOIN -> machines.join();
-            case MOVE ->
-                command(
-                        step,
-                        "partition move " + topic + ":0 --yes --to "
-                                + nodes.stream().map(String::valueOf).collect(Collectors.joining(",")));
-            case SET_REPLICAS -> command(step, "topic alter " + topic + " --yes --replication-factor " + step.value());
-            case ADD_PARTITIONS -> command(step, "topic add-partitions " + topic + " --total " + step.value());
-            case BALANCE -> command(step, "balance --apply");
-            case RECREATE_TOPIC -> recreate(step);
-            case RECOVER_PARTITIONS -> {
-                for (Terminal.Wait wait : Terminal.Wait.USUAL.in(step.manner())) {
-                    site.recoveries()
-                            .noteLosses(
-                                    site.terminal().run("partition recover --yes " + topic, wait),
-                                    Excuse.Kind.CHOSEN_RECOVERY);
+            case MOVE -> operations.move(step);
+            case SET_REPLICAS -> operations.setReplicas(step);
+            case ADD_PARTITIONS -> operations.addPartitions(step);
+            case BALANCE -> operations.balance(step);
+            case EXPORT -> operations.export(step);
+            case APPLY -> operations.apply(step);
+            case GET -> operations.get(step);
+            case RESTORE_TOPIC -> operations.restore(step);
+            case RECREATE_TOPIC -> topics.recreate(step);
+            case BURST -> Bursts.run(step.value(), plan, clusters.primary(), clusters.ledger());
+            case RECOVER_PARTITIONS -> site.recoveries().recoverPartitions(step.topic(), step.manner());
+            case ISOLATE_STANDBY -> standby().isolate(true);
+            case RECONNECT_STANDBY -> standby().isolate(false);
+            case CRASH_STANDBY -> {
+                standby().second().machines().cutPower(List.of(1), draw());
+                standby().second().machines().start(1);
+            }
+            case FAIL_OVER, SWITCH_OVER -> {
+                if (standby().failOver(step.action() == Action.SWITCH_OVER, step.manner())) {
+                    clients.followFailover(step.value().equals("forget-producers"));
                 }
             }
+            case REVERSE -> standby().reverse(Terminal.Wait.USUAL.in(step.manner()));
             default -> {
-                for (int node : nodes) {
+                for (int node : step.nodes()) {
                     carryOutOn(node, step);
                 }
             }
         }
+    }
+
+    private Standby standby() {
+        return clusters.standby().orElseThrow();
+    }
+
+    private int draw() {
+        return Long.hashCode(plan.seed());
     }
 
     private void carryOutOn(int node, PlanStep step) throws InterruptedException {
@@ -105,6 +117,9 @@ final class Operator {
                         new LinkCondition.Cut());
             case WRONG_MTU -> machines.disconnect(node, Link.from(Set.of(node), all), new LinkCondition.WrongMtu());
             case RECONNECT -> machines.reconnect(node);
+            case WRONG_CLOCK ->
+                cluster.clock(node).shift(step.value().equals("ahead") ? CLOCK_ERROR : CLOCK_ERROR.negated());
+            case RESET_CLOCK -> cluster.clock(node).shift(Duration.ZERO);
             case EMPTY_MOUNT -> {
                 takeDown(node);
                 disks.takeCopy(node, REAL_DISK);
@@ -120,21 +135,19 @@ final class Operator {
             }
             case RESTORE_COPY -> {
                 if (restore(node, SNAPSHOT)) {
-                    site.ledger().excuses.add(new Excuse(Excuse.Kind.OUTDATED_DISK, Excuse.ALL_TOPICS, Long.MAX_VALUE));
+                    clusters.ledger()
+                            .excuses
+                            .add(new Excuse(Excuse.Kind.OUTDATED_DISK, Excuse.ALL_TOPICS, Long.MAX_VALUE));
                 }
             }
             case LOSE_DIRECTORY -> {
-                takeDown(node);
+                machines.cutPower(List.of(node), draw());
+                cluster.node(node).freeDisk();
                 disks.loseDirectory(node, step.value());
                 machines.start(node);
             }
             case RECOVER_QUORUM -> site.recoveries().recoverQuorum(node, step.manner());
-            case DECOMMISSION -> {
-                if (succeeds(step, "node decommission " + node + " --keep-running --yes")) {
-                    removed.add(node);
-                    machines.stop(List.of(node));
-                }
-            }
+            case DECOMMISSION -> operations.decommission(node, step);
             default -> throw new IllegalArgumentException(step.action() + " is not an action on one node");
         }
     }
@@ -152,41 +165,5 @@ final class Operator {
             machines.start(node);
         }
         return exists;
-    }
-
-    /** Deletes a topic and creates it again, unless its producer is faster. */
-    private void recreate(PlanStep step) throws InterruptedException {
-        boolean isDeleted = succeeds(step, "topic delete --yes " + step.topic());
-        for (PlanTopic topic : plan.topics()) {
-            if (topic.name().equals(step.topic())) {
-                site.terminal().run(Clients.creation(topic), Terminal.Wait.USUAL);
-            }
-        }
-        // A node that misses the deletion still accepts records for the old topic, and a deletion that failed may yet
-        // happen.
-        long untilMs = isDeleted && machines.areWell() ? site.ledger().nowMs() : Long.MAX_VALUE;
-        site.ledger().excuses.add(new Excuse(Excuse.Kind.DELETED, step.topic(), untilMs));
-    }
-
-    private void command(PlanStep step, String command) throws InterruptedException {
-        if (step.manner() != PlanStep.Manner.BACKGROUND) {
-            succeeds(step, command);
-            return;
-        }
-        background.add(Thread.ofVirtual().start(() -> {
-            try {
-                succeeds(step, command);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        }));
-    }
-
-    private boolean succeeds(PlanStep step, String command) throws InterruptedException {
-        boolean hasSucceeded = false;
-        for (Terminal.Wait wait : Terminal.Wait.USUAL.in(step.manner())) {
-            hasSucceeded = site.terminal().run(command, wait).exit() == 0;
-        }
-        return hasSucceeded;
     }
 }

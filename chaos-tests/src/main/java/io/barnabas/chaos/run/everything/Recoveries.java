@@ -3,20 +3,20 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.PlanStep;
-import io.barnabas.chaos.rules.everything.RandomPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Runs the recoveries of the manual, and notes the losses that they announce. For one thread. */
 final class Recoveries {
 
-    /** The line of {@code partition recover} that announces a loss. A schedule topic stands for its target. */
-    private static final Pattern CONTINUES = Pattern.compile("(?m)^(?:later\\.)?([\\w.-]+):\\d+ continues with");
+    /** The line of {@code partition recover} that announces a loss. Scheduled and saved records count for their topic. */
+    private static final Pattern CONTINUES =
+            Pattern.compile("(?m)^(?:lost\\.)?(?:later\\.)?([\\w.-]+):\\d+ continues with");
 
     private final ChaosCluster cluster;
     private final Machines machines;
@@ -26,6 +26,9 @@ final class Recoveries {
 
     /** The node of the last recovery of the quorum, or 0. */
     private int survivor;
+
+    /** The keys that all survivors had in their replicas, which a recovery promises to keep. */
+    private Set<String> kept = Set.of();
 
     Recoveries(ChaosCluster cluster, Machines machines, Disks disks, Terminal terminal, Ledger ledger) {
         this.cluster = cluster;
@@ -45,17 +48,33 @@ final class Recoveries {
                 .forEach(line -> ledger.excuses.add(new Excuse(kind, line.group(1), untilMs)));
     }
 
+    void recoverPartitions(String topic, PlanStep.Manner manner) throws InterruptedException {
+        for (Terminal.Wait wait : Terminal.Wait.USUAL.in(manner)) {
+            noteLosses(terminal.run("partition recover --yes " + topic, wait), Excuse.Kind.CHOSEN_RECOVERY);
+        }
+    }
+
+    /** Whether a recovery of the quorum may have begun. */
+    boolean hasRecovered() {
+        return survivor != 0;
+    }
+
     /** Stops a node, runs {@code quorum recover} on it, and starts it. */
     void recoverQuorum(int node, PlanStep.Manner manner) throws InterruptedException {
         machines.stop(List.of(node));
         for (Terminal.Wait wait : Terminal.Wait.LONG.in(manner)) {
             String before = history(node);
+            Set<String> keys = disks.keysInReplicas(node);
             Terminal.Result result = terminal.runOn(node, "quorum recover --yes", wait);
             boolean mayHaveBegun =
                     result.exit() == Terminal.INTERRUPTED || !history(node).equals(before);
             if (mayHaveBegun && result.output().contains("What may be LOST")) {
+                if (hasRecovered()) {
+                    keys.retainAll(kept);
+                }
+                kept = keys;
                 survivor = node;
-                IntStream.rangeClosed(1, RandomPlan.MAX_NODES).forEach(machines::allowEnd);
+                cluster.nodes().forEach(other -> machines.allowEnd(other.id(), "from its cluster by recovery"));
             }
         }
         machines.start(node);
@@ -63,8 +82,11 @@ final class Recoveries {
 
     /** Notes the loss that a recovery of the quorum has announced. It lasts until all nodes are in one history again. */
     void noteEndOfHistories() {
-        if (survivor != 0) {
-            ledger.excuses.add(new Excuse(Excuse.Kind.CHOSEN_RECOVERY, Excuse.ALL_TOPICS, ledger.nowMs()));
+        if (hasRecovered()) {
+            // After a failover, the survivor's records are not those of the primary.
+            boolean hasFailedOver = ledger.excuses.stream().anyMatch(excuse -> excuse.kind() == Excuse.Kind.FAILOVER);
+            ledger.excuses.add(new Excuse(
+                    Excuse.Kind.QUORUM_RECOVERY, Excuse.ALL_TOPICS, ledger.nowMs(), hasFailedOver ? Set.of() : kept));
         }
     }
 
@@ -79,11 +101,17 @@ final class Recoveries {
         machines.stop(others);
         machines.start(survivor);
         var address = cluster.listener(survivor, 1);
+        boolean canRejoin = others.isEmpty()
+                || terminal.runOn(survivor, "quorum rejoin --help", Terminal.Wait.USUAL)
+                        .output()
+                        .contains("--to");
         for (int node : others) {
             String command =
                     "quorum rejoin --yes --to " + survivor + "@" + address.getHostString() + ":" + address.getPort();
-            // Earlier releases lack the command, and their manual asks for an empty disk.
-            if (terminal.runOn(node, command, Terminal.Wait.USUAL).exit() == 2) {
+            if (canRejoin) {
+                terminal.runOn(node, command, Terminal.Wait.USUAL);
+            } else {
+                // The manual of the releases without the command asks for an empty disk.
                 disks.replace(node);
                 machines.startOnEmptyDisk(node);
             }

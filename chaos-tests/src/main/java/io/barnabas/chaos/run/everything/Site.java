@@ -3,23 +3,23 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.run.Commentary;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.function.Consumer;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 
 /** A cluster with the operator's means to act on it. */
 record Site(
-        ChaosCluster cluster,
-        Machines machines,
-        Disks disks,
-        Terminal terminal,
-        Recoveries recoveries,
-        Ledger ledger,
-        Commentary commentary) {
+        ChaosCluster cluster, Machines machines, Disks disks, Bucket bucket, Terminal terminal, Recoveries recoveries) {
 
-    static Site of(ChaosCluster cluster, Path directory, Consumer<String> tell) throws IOException {
-        Ledger ledger = new Ledger();
-        Commentary commentary = new Commentary(tell, new ArrayList<>(), System.nanoTime());
+    private static final int ADMIN_TIMEOUT_MS = 10_000;
+
+    /** @throws IllegalStateException when the host cannot give the cluster its own network and disks */
+    static Site of(ChaosCluster cluster, Path directory, Ledger ledger, Commentary commentary) throws IOException {
+        if (!cluster.hasLinks() || !cluster.hasBlockDisks()) {
+            throw new IllegalStateException(
+                    "the scenario needs root, network namespaces and loop devices, but has " + cluster.description());
+        }
         Machines machines = new Machines(cluster, ledger, commentary);
         Disks disks = new Disks(cluster);
         Terminal terminal = new Terminal(cluster, directory.resolve("commands"), commentary);
@@ -27,9 +27,13 @@ record Site(
                 cluster,
                 machines,
                 disks,
+                new Bucket(Files.createDirectories(directory.resolve("bucket")).toAbsolutePath()),
                 terminal,
-                new Recoveries(cluster, machines, disks, terminal, ledger),
-                ledger,
-                commentary);
+                new Recoveries(cluster, machines, disks, terminal, ledger));
+    }
+
+    /** Returns a client that gives up soon, which the caller closes. */
+    Admin admin() {
+        return Admin.create(Clients.settings(cluster.bootstrap(), Map.of("default.api.timeout.ms", ADMIN_TIMEOUT_MS)));
     }
 }

@@ -10,11 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /** Runs the commands of the distribution as an operator does, and keeps their output in files. For any thread. */
 final class Terminal {
@@ -65,6 +65,15 @@ final class Terminal {
         return run(command, cluster.commandLine(words(command, "--bootstrap-server", cluster.bootstrap())), wait);
     }
 
+    /** Runs a command in a manner, and returns whether its last run exited with 0. */
+    boolean succeeds(String command, PlanStep.Manner manner) throws InterruptedException {
+        boolean hasSucceeded = false;
+        for (Wait wait : Wait.USUAL.in(manner)) {
+            hasSucceeded = run(command, wait).exit() == 0;
+        }
+        return hasSucceeded;
+    }
+
     /** Runs a command with the settings of a node, on its machine. */
     Result runOn(int node, String command, Wait wait) throws InterruptedException {
         List<String> words =
@@ -73,8 +82,9 @@ final class Terminal {
     }
 
     private static List<String> words(String command, String option, String value) {
-        return Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(option, value))
-                .toList();
+        List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
+        words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), List.of(option, value));
+        return words;
     }
 
     private Result run(String command, List<String> line, Wait wait) throws InterruptedException {
@@ -85,7 +95,7 @@ final class Terminal {
             process.destroy();
             process.waitFor(Duration.ofSeconds(10));
             commentary.say("  barnabas " + command + ": " + (exit == INTERRUPTED ? "interrupted" : "exit code " + exit)
-                    + ", " + directory.getFileName() + "/" + file.getFileName());
+                    + ", " + file.subpath(file.getNameCount() - 3, file.getNameCount()));
             return new Result(exit, new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);

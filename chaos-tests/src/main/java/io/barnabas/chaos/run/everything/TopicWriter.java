@@ -1,6 +1,5 @@
 package io.barnabas.chaos.run.everything;
 
-import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.everything.Write;
@@ -20,7 +19,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class TopicWriter implements Clients.Client {
 
     private static final long PAUSE_MS = 50;
-    private static final int BYTES_PER_MS = 100;
+    private static final int BYTES_PER_MS = 200;
     private static final int RECORDS_PER_TRANSACTION = 4;
 
     private final RandomPlan plan;
@@ -30,19 +29,22 @@ final class TopicWriter implements Clients.Client {
     private final KafkaProducer<String, byte[]> producer;
     private boolean isInitialized;
 
-    TopicWriter(RandomPlan plan, PlanTopic topic, Site site, SplittableRandom random) {
+    /** The end of the pause that limits the bytes per second. It is taken between transactions, which would otherwise time out. */
+    private long nextMs;
+
+    TopicWriter(RandomPlan plan, PlanTopic topic, String bootstrap, Ledger ledger, SplittableRandom random) {
         this.plan = plan;
         this.topic = topic;
-        this.ledger = site.ledger();
+        this.ledger = ledger;
         this.random = random;
         this.producer =
-                producer(site.cluster(), topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : "", plan.codec());
+                producer(bootstrap, topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : "", plan.codec());
     }
 
     /** @param transactionalId empty for a producer without transactions */
-    static KafkaProducer<String, byte[]> producer(ChaosCluster cluster, String transactionalId, String codec) {
+    static KafkaProducer<String, byte[]> producer(String bootstrap, String transactionalId, String codec) {
         Map<String, Object> settings = Clients.settings(
-                cluster, Map.of("compression.type", codec, "max.block.ms", 10_000, "delivery.timeout.ms", 20_000));
+                bootstrap, Map.of("compression.type", codec, "max.block.ms", 10_000, "delivery.timeout.ms", 20_000));
         if (!transactionalId.isEmpty()) {
             settings.putAll(Map.of("transactional.id", transactionalId, "transaction.timeout.ms", 10_000));
         }
@@ -51,6 +53,10 @@ final class TopicWriter implements Clients.Client {
 
     @Override
     public void step() throws InterruptedException {
+        if (ledger.nowMs() < nextMs) {
+            Thread.sleep(PAUSE_MS);
+            return;
+        }
         if (!topic.has(PlanTopic.Feature.TRANSACTIONS)) {
             send(ledger.newKey(), ledger.writes::add);
             return;
@@ -99,7 +105,8 @@ final class TopicWriter implements Clients.Client {
             // Gives compaction something to remove.
             var _ = producer.send(new ProducerRecord<>(topic.name(), "repeated-" + random.nextInt(4), new byte[1]));
         }
-        Thread.sleep(PAUSE_MS + value.length / BYTES_PER_MS);
+        nextMs = Math.max(nextMs, sentMs) + value.length / BYTES_PER_MS;
+        Thread.sleep(PAUSE_MS);
     }
 
     @Override

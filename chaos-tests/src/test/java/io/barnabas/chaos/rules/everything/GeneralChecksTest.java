@@ -37,6 +37,12 @@ class GeneralChecksTest {
     private final List<String> failedRequests = new ArrayList<>();
     private final List<String> failedNodes = new ArrayList<>();
     private final List<Long> crashesMs = new ArrayList<>();
+    private final Set<String> saved = new HashSet<>();
+    private final Set<String> uploaded = new HashSet<>();
+    private final List<FinalState.Copy> copies = new ArrayList<>();
+    private final Map<Integer, String> schemas = new HashMap<>();
+    private final Answers answers =
+            new Answers(ends, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashMap<>());
     private boolean isHealthy = true;
 
     private static List<FinalState.Position> at(long... offsets) {
@@ -46,14 +52,15 @@ class GeneralChecksTest {
     }
 
     private List<Integer> broken() {
-        FinalState state = new FinalState(records, true, positions, Map.of(ORDERS, 2), failedRequests);
+        FinalState state =
+                new FinalState(records, true, saved, positions, Map.of(ORDERS, 2), schemas, copies, failedRequests);
         List<Judgement> judgements = GeneralChecks.of(new Observations(
                 writes,
-                ends,
+                answers,
                 excuses,
-                new Observations.Copies(disks, reduced, destroyed),
+                new Observations.Copies(disks, uploaded, saved, reduced, destroyed),
                 Optional.of(state).filter(_ -> isHealthy),
-                "offline",
+                isHealthy ? List.of() : List.of("offline"),
                 new Observations.Processes(3, crashesMs, failedNodes)));
         return IntStream.rangeClosed(1, judgements.size())
                 .filter(i -> !judgements.get(i - 1).passed())
@@ -177,5 +184,99 @@ class GeneralChecksTest {
         isHealthy = false;
         failedNodes.add("node 1 has ended");
         assertThat(broken()).containsExactly(HEALS, NODES_RUN);
+    }
+
+    @Test
+    void aRecoveryOfTheQuorumKeepsTheRecordsOfItsSurvivor() {
+        records.clear();
+        excuses.add(new Excuse(Excuse.Kind.QUORUM_RECOVERY, Excuse.ALL_TOPICS, 5_000, Set.of("r1")));
+        assertThat(broken()).containsExactly(READ_ONCE);
+        excuses.set(0, new Excuse(Excuse.Kind.QUORUM_RECOVERY, Excuse.ALL_TOPICS, 5_000, Set.of("r2")));
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void aRecordThatAFailoverLacksMustBeSaved() {
+        records.clear();
+        saved.add("r1");
+        assertThat(broken()).containsExactly(READ_ONCE);
+        excuse(Excuse.Kind.FAILOVER, Excuse.ALL_TOPICS, 5_000);
+        assertThat(broken()).isEmpty();
+        saved.clear();
+        assertThat(broken()).containsExactly(READ_ONCE);
+        records.put("r1", at(6));
+        assertThat(broken()).containsExactly(READ_ONCE);
+        records.put("r1", at(5, 6));
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void afterAFailoverAnApplicationMayRepeatItsInputButNotSkipIt() {
+        excuse(Excuse.Kind.FAILOVER, Excuse.ALL_TOPICS, 5_000);
+        positions.put(ORDERS, 6L);
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+        records.put("copy-r1", at(0, 1));
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void anExpiryExcusesOnlyOldRecordsAndNoEndOffset() {
+        records.clear();
+        excuse(Excuse.Kind.EXPIRED, "orders", 999);
+        assertThat(broken()).containsExactly(READ_ONCE);
+        excuse(Excuse.Kind.EXPIRED, "orders", 1_000);
+        assertThat(broken()).isEmpty();
+        ends.addAll(List.of(new EndOffset(ORDERS, 1, 6, 500), new EndOffset(ORDERS, 1, 0, 2_000)));
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+    }
+
+    @Test
+    void anUploadedRecordNeedsNoDisk() {
+        disks.clear();
+        assertThat(broken()).containsExactly(NEVER_ERASED, REPORTS_ARE_TRUE);
+        uploaded.add("r1");
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void aShareGroupGetsEveryRecord() {
+        answers.taken().put("orders", Set.of("r2"));
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+        answers.taken().put("orders", Set.of("r1"));
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void aFailoverMayLoseASchemaButNotReuseItsId() {
+        answers.registrations().add(new Answers.Registration("A", 7, 1_000));
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+        excuse(Excuse.Kind.FAILOVER, Excuse.ALL_TOPICS, 5_000);
+        assertThat(broken()).isEmpty();
+        schemas.put(7, "B");
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+        schemas.clear();
+        answers.registrations().add(new Answers.Registration("B", 7, 2_000));
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+    }
+
+    @Test
+    void aCopyHasAllRecordsBelowItsEnd() {
+        copies.add(new FinalState.Copy("restored", Map.of(), Map.of(ORDERS, 5L)));
+        copies.add(new FinalState.Copy("standby", Map.of("r1", at(5)), Map.of(ORDERS, 6L)));
+        assertThat(broken()).isEmpty();
+        copies.add(new FinalState.Copy("shifted", Map.of("r1", at(4)), Map.of(ORDERS, 6L)));
+        assertThat(broken()).containsExactly(REPORTS_ARE_TRUE);
+    }
+
+    @Test
+    void theAnswersOfCommandsMustBeTrue() {
+        answers.lookups().add(new Answers.Lookup(writes.getFirst(), Optional.of(at(5).getFirst())));
+        answers.successes().add(new Answers.Success("move", true));
+        assertThat(broken()).isEmpty();
+        answers.successes().add(new Answers.Success("move", false));
+        assertThat(broken()).containsExactly(REPORTS_ARE_TRUE);
+        answers.successes().clear();
+        answers.lookups().add(new Answers.Lookup(writes.getFirst(), Optional.empty()));
+        assertThat(broken()).containsExactly(REPORTS_ARE_TRUE);
     }
 }

@@ -46,6 +46,8 @@ class RandomPlansTest {
     void aWrongPlanIsRefusedWithItsCause() {
         Map.of(
                         "join", "no fault",
+                        "kill nodes=4", "needs an earlier step 'join'",
+                        "crash-standby", "needs the feature 'standby'",
                         "kill", "line 3: kill needs nodes",
                         "kill nodes=9", "line 3: node ids are from 1 to 4",
                         "kill nodes=1 puase=3", "line 3: unknown fields [puase]",
@@ -61,8 +63,12 @@ class RandomPlansTest {
     @Test
     void shrinkingKeepsOnlyTheStepsThatMatter() {
         for (RandomPlan plan : plans(200)) {
+            // A step on the fourth node would need the step 'join' too.
+            if (plan.has(Action.JOIN)) {
+                continue;
+            }
             PlanStep fault = plan.steps().stream()
-                    .filter(step -> RandomPlan.hasFault(List.of(step)))
+                    .filter(PlanStep::isHarmful)
                     .findFirst()
                     .orElseThrow();
             Set<PlanStep> needed = new HashSet<>(List.of(fault, plan.steps().getLast()));

@@ -1,0 +1,66 @@
+package io.barnabas.chaos.run.everything;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/** A shared directory as remote storage, which can be unmounted. */
+record Bucket(Path directory) {
+
+    String url() {
+        return "file://" + directory;
+    }
+
+    private File unmounted() {
+        return new File(directory + "-unmounted");
+    }
+
+    void unmount() {
+        rename(directory.toFile(), unmounted());
+    }
+
+    void mount() {
+        rename(unmounted(), directory.toFile());
+    }
+
+    private static void rename(File from, File to) {
+        if (from.exists() && !from.renameTo(to)) {
+            throw new IllegalStateException("cannot rename " + from + " to " + to);
+        }
+    }
+
+    /** Returns the keys of the records in all objects. Nodes must not be running. */
+    Set<String> keys() {
+        Set<String> keys = new HashSet<>();
+        for (Path place : List.of(directory, unmounted().toPath())) {
+            Disks.forEachFile(place.toFile(), ".segment", object -> read(object, keys));
+        }
+        return keys;
+    }
+
+    private static void read(Path object, Set<String> keys) {
+        try {
+            for (var batch : MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(object)))
+                    .batches()) {
+                for (var record : batch) {
+                    if (!batch.isControlBatch() && record.hasKey()) {
+                        keys.add(StandardCharsets.UTF_8.decode(record.key()).toString());
+                    }
+                }
+            }
+        } catch (KafkaException e) {
+            // The batches are followed by the object's footer.
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + object, e);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.cluster.ChaosCluster;
+import io.barnabas.chaos.cluster.ChaosNode;
+import io.barnabas.chaos.cluster.ClusterPair;
+import io.barnabas.chaos.rules.everything.Observations;
+import io.barnabas.chaos.run.Commentary;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The cluster that the faults of a plan hit, and its standby if it has one. */
+record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger ledger, Commentary commentary) {
+
+    static Clusters of(ChaosCluster cluster, Path directory, Consumer<String> tell) throws IOException {
+        Ledger ledger = new Ledger();
+        Commentary commentary = new Commentary(tell, new ArrayList<>(), System.nanoTime());
+        return new Clusters(
+                Site.of(cluster, directory, ledger, commentary), Optional.empty(), directory, ledger, commentary);
+    }
+
+    static Clusters of(ClusterPair pair, Path directory, Consumer<String> tell) throws IOException {
+        Clusters one = of(pair.first(), directory, tell);
+        Site second = Site.of(pair.second(), directory.resolve(Standby.NAME), one.ledger, one.commentary);
+        Standby standby = new Standby(pair, one.first, second, one.ledger);
+        return new Clusters(one.first, Optional.of(standby), directory, one.ledger, one.commentary);
+    }
+
+    List<Site> all() {
+        return standby.map(link -> List.of(first, link.second())).orElse(List.of(first));
+    }
+
+    /** For any thread. */
+    boolean hasFailedOver() {
+        return standby.filter(Standby::hasFailedOver).isPresent();
+    }
+
+    /** Returns the cluster that clients should use. For any thread. */
+    Site primary() {
+        return hasFailedOver() ? all().getLast() : first;
+    }
+
+    /** Ends all faults, and returns whether the clusters have become healthy, with one of them following the other. */
+    boolean heal() throws InterruptedException {
+        commentary.say("ending all faults");
+        standby.ifPresent(link -> link.isolate(false));
+        for (Site site : all()) {
+            if (!new Healing(site, ledger).run()) {
+                return false;
+            }
+        }
+        return standby.isEmpty() || standby.get().settle();
+    }
+
+    /** Counts the copies. The nodes stay frozen, since a replica that moves could be missed on both disks. */
+    Observations.Copies countCopies() {
+        all().forEach(site -> site.cluster().nodes().forEach(ChaosNode::freeze));
+        Set<String> elsewhere = new HashSet<>();
+        for (Site site : all()) {
+            if (!site.equals(primary())) {
+                elsewhere.addAll(site.disks().count().keySet());
+                elsewhere.addAll(site.bucket().keys());
+            }
+        }
+        return new Observations.Copies(
+                primary().disks().count(),
+                primary().bucket().keys(),
+                elsewhere,
+                first.disks().reduced(),
+                first.disks().destroyed());
+    }
+
+    Observations.Processes processes() {
+        return all().stream()
+                .map(site -> site.machines().observed())
+                .reduce(Observations.Processes::and)
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,204 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.rules.everything.Answers;
+import io.barnabas.chaos.rules.everything.FinalState;
+import io.barnabas.chaos.rules.everything.PlanStep;
+import io.barnabas.chaos.rules.everything.PlanTopic;
+import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.chaos.rules.everything.Write;
+import io.barnabas.net.Causes;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+
+/** Runs the commands of a plan's operations, and confirms the results that they report. For one thread. */
+final class Operations {
+
+    private static final Duration CONFIRMATION = Duration.ofSeconds(10);
+    private static final Pattern FOUND = Pattern.compile("(?m)^at:(\\d+):(\\d+)");
+
+    private final RandomPlan plan;
+    private final Clusters clusters;
+    private final Ledger ledger;
+    private final Site first;
+    private final List<Future<?>> background = new ArrayList<>();
+
+    /** Whether a command has ended without success, so that the cluster may still carry it out at any time. */
+    private boolean hasOpenOrder;
+
+    Operations(RandomPlan plan, Clusters clusters) {
+        this.plan = plan;
+        this.clusters = clusters;
+        this.ledger = clusters.ledger();
+        this.first = clusters.first();
+    }
+
+    void move(PlanStep step) throws InterruptedException {
+        String nodes = step.nodes().stream().map(String::valueOf).collect(Collectors.joining(","));
+        String command = "partition move " + step.topic() + ":0 --yes --to " + nodes;
+        // The balancer may move the partition again at once.
+        if (succeeds(first, step, command) && plan.balanceMode().equals("off")) {
+            confirm(
+                    first,
+                    command,
+                    step.topic(),
+                    replicas -> replicas.getFirst().equals(Set.copyOf(step.nodes())));
+        }
+    }
+
+    void setReplicas(PlanStep step) throws InterruptedException {
+        String command = "topic alter " + step.topic() + " --yes --replication-factor " + step.value();
+        if (succeeds(first, step, command)) {
+            confirm(
+                    first,
+                    command,
+                    step.topic(),
+                    replicas -> replicas.stream().allMatch(nodes -> nodes.size() == Integer.parseInt(step.value())));
+        }
+    }
+
+    void addPartitions(PlanStep step) throws InterruptedException {
+        String command = "topic add-partitions " + step.topic() + " --total " + step.value();
+        if (succeeds(clusters.primary(), step, command)) {
+            confirm(
+                    clusters.primary(),
+                    command,
+                    step.topic(),
+                    replicas -> replicas.size() == Integer.parseInt(step.value()));
+        }
+    }
+
+    void balance(PlanStep step) throws InterruptedException {
+        succeeds(first, step, "balance --apply");
+    }
+
+    void decommission(int node, PlanStep step) throws InterruptedException {
+        String command = "node decommission " + node + " --keep-running --yes";
+        if (succeeds(first, step, command)) {
+            for (PlanTopic topic : plan.topics()) {
+                confirm(
+                        first,
+                        command,
+                        topic.name(),
+                        replicas -> replicas.stream().noneMatch(nodes -> nodes.contains(node)));
+            }
+            first.machines().retire(node);
+        }
+    }
+
+    void export(PlanStep step) throws InterruptedException {
+        clusters.primary().terminal().succeeds("export --only topics " + exported(), step.manner());
+    }
+
+    void apply(PlanStep step) throws InterruptedException {
+        succeeds(clusters.primary(), step, "apply --yes " + exported());
+    }
+
+    private Path exported() {
+        return clusters.directory().resolve("exported.yaml").toAbsolutePath();
+    }
+
+    void get(PlanStep step) throws InterruptedException {
+        Optional<Write> newest =
+                ledger.acknowledged(step.topic()).filter(Write::hasOffset).reduce((_, last) -> last);
+        if (newest.isEmpty()) {
+            return;
+        }
+        Terminal.Result result = clusters.primary()
+                .terminal()
+                .run(
+                        "get --timeout 10s --format at:%p:%o\\n -- " + step.topic() + " "
+                                + newest.get().key(),
+                        Terminal.Wait.USUAL);
+        Optional<FinalState.Position> found = FOUND.matcher(result.output())
+                .results()
+                .findFirst()
+                .map(place -> new FinalState.Position(
+                        new TopicPartition(step.topic(), Integer.parseInt(place.group(1))),
+                        Long.parseLong(place.group(2))));
+        // A commit is acknowledged before its markers are written.
+        boolean mayBeHidden = plan.topic(step.topic()).has(PlanTopic.Feature.TRANSACTIONS);
+        if (result.exit() == 0 || (result.exit() == 1 && !mayBeHidden)) {
+            ledger.lookups.add(new Answers.Lookup(newest.get(), found));
+        }
+    }
+
+    void restore(PlanStep step) throws InterruptedException {
+        Site site = clusters.primary();
+        String name = step.topic() + "-restored-" + ledger.nowMs();
+        String command = "restore " + site.bucket().url() + " --topic " + step.topic() + " --as " + name;
+        if (site.terminal().succeeds(command, step.manner())) {
+            ledger.restored.put(name, step.topic());
+        }
+    }
+
+    /** Waits for the commands in the background. */
+    void finish() throws InterruptedException {
+        for (Future<?> command : background) {
+            try {
+                command.get();
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("cannot run a command: " + Causes.message(e), e);
+            }
+        }
+    }
+
+    private boolean succeeds(Site site, PlanStep step, String command) throws InterruptedException {
+        boolean hasSucceeded = false;
+        if (step.manner() == PlanStep.Manner.BACKGROUND) {
+            var task = new FutureTask<>(() -> site.terminal().succeeds(command, step.manner()));
+            background.add(task);
+            Thread.startVirtualThread(task);
+        } else {
+            hasSucceeded = site.terminal().succeeds(command, step.manner());
+        }
+        hasOpenOrder |= !hasSucceeded;
+        return hasSucceeded;
+    }
+
+    /**
+     * Notes whether a result is seen, unless a fault or another command could hide or change it.
+     *
+     * @param result a test of the nodes of each of the topic's partitions
+     */
+    private void confirm(Site site, String command, String topic, Predicate<List<Set<Integer>>> result)
+            throws InterruptedException {
+        if (hasOpenOrder
+                || !site.machines().areWell()
+                || ledger.hasDamage()
+                || site.recoveries().hasRecovered()) {
+            return;
+        }
+        long deadlineMs = ledger.nowMs() + CONFIRMATION.toMillis();
+        try (Admin admin = site.admin()) {
+            boolean isSeen = result.test(replicas(admin, topic));
+            while (!isSeen && ledger.nowMs() < deadlineMs) {
+                Thread.sleep(CONFIRMATION.dividedBy(20));
+                isSeen = result.test(replicas(admin, topic));
+            }
+            ledger.successes.add(new Answers.Success(command, isSeen));
+        } catch (ExecutionException e) {
+            // No answer is no wrong answer.
+        }
+    }
+
+    private static List<Set<Integer>> replicas(Admin admin, String topic)
+            throws InterruptedException, ExecutionException {
+        return admin.describeTopics(List.of(topic)).allTopicNames().get().values().stream()
+                .flatMap(description -> description.partitions().stream())
+                .map(partition -> partition.replicas().stream().map(Node::id).collect(Collectors.toSet()))
+                .toList();
+    }
+}

@@ -1,0 +1,39 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.rules.everything.PlanTopic;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/** Takes and accepts the records of a topic as a member of a share group. */
+final class QueueWorker implements Clients.Client {
+
+    private static final Duration POLL = Duration.ofMillis(300);
+
+    private final KafkaShareConsumer<String, byte[]> consumer;
+    private final Set<String> taken;
+
+    QueueWorker(PlanTopic topic, String bootstrap, Set<String> taken) {
+        this.consumer = new KafkaShareConsumer<>(
+                Clients.settings(bootstrap, Map.of("group.id", topic.queue())),
+                new StringDeserializer(),
+                new ByteArrayDeserializer());
+        this.taken = taken;
+        consumer.subscribe(List.of(topic.name()));
+    }
+
+    @Override
+    public void step() throws InterruptedException {
+        consumer.poll(POLL).forEach(record -> taken.add(record.key()));
+        Thread.sleep(POLL);
+    }
+
+    @Override
+    public void close() {
+        consumer.close(Duration.ofSeconds(2));
+    }
+}

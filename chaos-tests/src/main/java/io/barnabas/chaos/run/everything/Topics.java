@@ -1,0 +1,243 @@
+package io.barnabas.chaos.run.everything;
+
+import io.barnabas.chaos.rules.everything.Excuse;
+import io.barnabas.chaos.rules.everything.PlanStep;
+import io.barnabas.chaos.rules.everything.PlanTopic;
+import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.net.Causes;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicExistsException;
+
+/** Creates, configures and deletes the topics of a plan, and notes which records may vanish by that. For one thread. */
+final class Topics {
+
+    private static final Duration RETENTION = Duration.ofSeconds(40);
+    private static final Duration SETUP = Duration.ofSeconds(60);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /** The time for which producers run before the late topics are created, and then before the first step. */
+    private static final Duration HEAD_START = Duration.ofSeconds(2);
+
+    private final RandomPlan plan;
+    private final Clusters clusters;
+    private final Clients clients;
+    private final Ledger ledger;
+    private final Map<String, Uuid> firstIds = new HashMap<>();
+
+    /** The topics whose deletion has failed, or was missed by a node that may still accept records. */
+    private final Set<String> halfDeleted = new TreeSet<>();
+
+    /** Requests of an admin client. */
+    private interface Requests {
+        void send(Admin admin) throws InterruptedException, ExecutionException;
+    }
+
+    Topics(RandomPlan plan, Clusters clusters, Clients clients) {
+        this.clients = clients;
+        this.plan = plan;
+        this.clusters = clusters;
+        this.ledger = clusters.ledger();
+    }
+
+    /** Creates the topics and the link, starts the clients, and waits until they work. */
+    void prepare() throws InterruptedException {
+        for (Site site : clusters.all()) {
+            insist(site, admin -> configure(site, admin));
+        }
+        for (PlanTopic topic : plan.topics()) {
+            if (!topic.has(PlanTopic.Feature.LATE)) {
+                insist(clusters.first(), admin -> create(topic, admin));
+            }
+        }
+        clients.start();
+        for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.LATE)) {
+            Thread.sleep(HEAD_START);
+            ensure(topic);
+        }
+        if (clusters.standby().isPresent()) {
+            clusters.standby().get().create();
+        }
+        List<String> silent = clients.awaitWrites();
+        if (!silent.isEmpty()) {
+            throw new IllegalStateException(
+                    "the producers of " + silent + " get no acknowledgement before the first step");
+        }
+        insist(
+                clusters.first(),
+                admin -> firstIds.putAll(
+                        ids(admin, plan.topics().stream().map(PlanTopic::name).toList())));
+        Thread.sleep(HEAD_START);
+    }
+
+    private void configure(Site site, Admin admin) throws InterruptedException, ExecutionException {
+        if (!plan.topicsWith(PlanTopic.Feature.TIERING).isEmpty()) {
+            set(
+                    admin,
+                    ConfigResource.Type.BROKER,
+                    "",
+                    Map.of("storage.url", site.bucket().url(), "storage.backup.interval.ms", "1000"));
+        }
+        for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.QUEUE)) {
+            set(
+                    admin,
+                    ConfigResource.Type.GROUP,
+                    topic.queue(),
+                    Map.of("share.auto.offset.reset", "earliest", "share.record.lock.duration.ms", "15000"));
+        }
+    }
+
+    private static Map<String, String> settings(PlanTopic topic) {
+        Map<String, String> settings =
+                new TreeMap<>(Map.of("min.insync.replicas", Integer.toString(topic.minInsync())));
+        if (topic.has(PlanTopic.Feature.COMPACTION)) {
+            settings.putAll(Map.of(
+                    "cleanup.policy", "compact,delete", "segment.ms", "5000", "min.cleanable.dirty.ratio", "0.01"));
+        }
+        if (topic.has(PlanTopic.Feature.DELAY)) {
+            settings.put("delay.enable", "true");
+        }
+        if (topic.has(PlanTopic.Feature.RETENTION)) {
+            settings.putAll(Map.of("retention.ms", Long.toString(RETENTION.toMillis()), "segment.ms", "5000"));
+        }
+        if (topic.has(PlanTopic.Feature.TIERING)) {
+            settings.putAll(
+                    Map.of("remote.storage.enable", "true", "local.retention.ms", "3000", "segment.ms", "5000"));
+        }
+        return settings;
+    }
+
+    /** Creates a topic, or gives it its settings if a client was faster. */
+    private void create(PlanTopic topic, Admin admin) throws InterruptedException, ExecutionException {
+        short replicas = (short) (clusters.hasFailedOver() ? 1 : topic.replicas());
+        if (topic.has(PlanTopic.Feature.APPLICATION)) {
+            creates(new NewTopic(topic.copies(), 1, replicas), admin);
+        }
+        if (!creates(new NewTopic(topic.name(), topic.partitions(), replicas).configs(settings(topic)), admin)) {
+            set(admin, ConfigResource.Type.TOPIC, topic.name(), settings(topic));
+        }
+    }
+
+    private static boolean creates(NewTopic topic, Admin admin) throws InterruptedException, ExecutionException {
+        try {
+            admin.createTopics(List.of(topic)).all().get();
+            return true;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof TopicExistsException) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private static void set(Admin admin, ConfigResource.Type type, String name, Map<String, String> settings)
+            throws InterruptedException, ExecutionException {
+        List<AlterConfigOp> changes = settings.entrySet().stream()
+                .map(setting -> new AlterConfigOp(
+                        new ConfigEntry(setting.getKey(), setting.getValue()), AlterConfigOp.OpType.SET))
+                .toList();
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(type, name), changes))
+                .all()
+                .get();
+    }
+
+    private static Map<String, Uuid> ids(Admin admin, Collection<String> topics)
+            throws InterruptedException, ExecutionException {
+        return admin.describeTopics(topics).allTopicNames().get().values().stream()
+                .collect(Collectors.toMap(TopicDescription::name, TopicDescription::topicId));
+    }
+
+    /** Tries to bring a topic into its planned state. */
+    private void ensure(PlanTopic topic) throws InterruptedException {
+        Site site = clusters.primary();
+        Optional<String> error = attempt(site, admin -> create(topic, admin));
+        // A producer has created the schedule topic as an ordinary one, which must have refused its records.
+        if (error.filter(text -> text.contains("delete it if its records are not needed"))
+                .isPresent()) {
+            clients.stop(Clients.Role.PRODUCER, Clients.Role.FORGOTTEN_PRODUCER);
+            error = attempt(site, admin -> {
+                admin.deleteTopics(List.of("later." + topic.name())).all().get();
+                create(topic, admin);
+            });
+            clients.resume();
+        }
+        error.ifPresent(text -> clusters.commentary().say("  cannot create " + topic.name() + ": " + text));
+    }
+
+    /** Deletes a topic and creates it again. */
+    void recreate(PlanStep step) throws InterruptedException {
+        Site site = clusters.primary();
+        boolean isDeleted = site.terminal().succeeds("topic delete --yes " + step.topic(), step.manner());
+        ensure(plan.topic(step.topic()));
+        if (isDeleted && site.machines().areWell() && clusters.standby().isEmpty()) {
+            ledger.excuses.add(new Excuse(Excuse.Kind.DELETED, step.topic(), ledger.nowMs()));
+        } else {
+            halfDeleted.add(step.topic());
+        }
+    }
+
+    /** Finds out from the healthy cluster whether the doubtful deletions have happened. */
+    void resolveDeletions() throws InterruptedException {
+        Map<String, Uuid> ids = new HashMap<>();
+        // A recovery or a failover can bring a deleted topic back, with its id.
+        if (!ledger.hasDamage() && !clusters.hasFailedOver()) {
+            attempt(clusters.primary(), admin -> ids.putAll(ids(admin, halfDeleted)));
+        }
+        halfDeleted.removeIf(topic -> Objects.equals(firstIds.get(topic), ids.get(topic)));
+        noteDeletions();
+        for (PlanTopic topic : plan.topics()) {
+            ensure(topic);
+        }
+    }
+
+    private void noteDeletions() {
+        halfDeleted.forEach(topic -> ledger.excuses.add(new Excuse(Excuse.Kind.DELETED, topic, ledger.nowMs())));
+        halfDeleted.clear();
+    }
+
+    /** Notes all records that may have expired, or been deleted, by now. */
+    void noteExpiry() {
+        noteDeletions();
+        long untilMs = ledger.nowMs() - RETENTION.toMillis();
+        for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.RETENTION)) {
+            ledger.excuses.add(new Excuse(Excuse.Kind.EXPIRED, topic.name(), untilMs));
+        }
+    }
+
+    private void insist(Site site, Requests requests) throws InterruptedException {
+        long deadlineMs = ledger.nowMs() + SETUP.toMillis();
+        for (Optional<String> error = attempt(site, requests); error.isPresent(); error = attempt(site, requests)) {
+            if (ledger.nowMs() > deadlineMs) {
+                throw new IllegalStateException("cannot prepare the topics: " + error.get());
+            }
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    /** Returns the error, if there is one. */
+    private static Optional<String> attempt(Site site, Requests requests) throws InterruptedException {
+        try (Admin admin = site.admin()) {
+            requests.send(admin);
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            return Optional.of(Causes.message(e));
+        }
+    }
+}
