@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.utils.internals.Exit;
@@ -18,9 +17,6 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** The run of Kafka's tests: chooses them, starts one cluster for all that need the same, and counts the results. */
 public final class Suite {
-
-    /** The time after which a turn begins no further test. */
-    private static final Duration TURN = Duration.ofSeconds(40);
 
     private static final PrintStream SHELL = System.out;
 
@@ -50,8 +46,6 @@ public final class Suite {
         List<Nodes.Product> products =
                 names.remove("--both") ? List.of(Nodes.Product.KAFKA, Nodes.Product.BARNABAS) : List.of(single);
         boolean withDifferences = names.remove("--differences");
-        int turnAt = names.indexOf("--turn");
-        int turn = names.remove("--turn") ? Integer.parseInt(names.remove(turnAt)) : 0;
 
         TestList differences = TestList.read(lists.resolve("differences"));
         List<KafkaTest> tests = KafkaTest.find(work.resolve("lib"), TestList.read(lists.resolve("left-out")));
@@ -62,8 +56,6 @@ public final class Suite {
             SHELL.println("kafka-suite: no test to run for " + names + "; see the files left-out and differences");
             System.exit(2);
         }
-        // A prime step, so that turns that follow each other begin far apart, and in time at every test.
-        Collections.rotate(tests, -turn * 37);
 
         Runtime.getRuntime().addShutdownHook(new Thread(Suite::killChildren));
         int code = 1;
@@ -71,8 +63,7 @@ public final class Suite {
             List<Result> results = new ArrayList<>();
             for (Nodes.Product product : products) {
                 Path logs = Files.createDirectories(work.resolve("logs").resolve(product.toString()));
-                Instant deadline = turnAt < 0 ? Instant.MAX : Instant.now().plus(TURN);
-                results.add(new Suite(product, logs, differences).run(tests, deadline));
+                results.add(new Suite(product, logs, differences).run(tests));
             }
             print(results);
             // Beside Barnabas, Kafka is only counted.
@@ -104,8 +95,7 @@ public final class Suite {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
     }
 
-    /** Runs tests until the deadline. */
-    private Result run(List<KafkaTest> tests, Instant deadline) throws Exception {
+    private Result run(List<KafkaTest> tests) throws Exception {
         SHELL.println("kafka-suite: against " + product);
         int passed = 0;
         int passedAtSecondTry = 0;
@@ -113,9 +103,6 @@ public final class Suite {
         int unexpected = 0;
         for (KafkaTest test : tests) {
             Instant begun = Instant.now();
-            if (begun.isAfter(deadline)) {
-                break;
-            }
             boolean mayFail = product == Nodes.Product.BARNABAS && differences.has(test.name());
             Optional<Throwable> failure = run(test);
             if (failure.isPresent() && !mayFail) {

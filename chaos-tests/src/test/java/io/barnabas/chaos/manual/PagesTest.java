@@ -135,27 +135,9 @@ class PagesTest {
         }
 
         assertThat(CHECKED_ELSEWHERE.values()).allMatch(check -> Files.isExecutable(ROOT.resolve(check)));
-        assertThat(Stream.concat(testedPages().map(TestedPage::page).distinct(), CHECKED_ELSEWHERE.keySet().stream()))
+        assertThat(Stream.concat(testedPages().distinct(), CHECKED_ELSEWHERE.keySet().stream()))
                 .as("the pages in @TestsPage annotations, compared with the pages that have commands")
                 .containsExactlyInAnyOrderElementsOf(taskPages);
-    }
-
-    @Test
-    void ciRunsEachPageTestWhenItOrOneOfItsPagesChanges() throws IOException {
-        List<String> rows = Files.readString(ROOT.resolve(".ci/plan/parts"))
-                .replace("\\\n", "")
-                .lines()
-                .toList();
-
-        // The other tests of pages are in the second tier, which always runs.
-        assertThat(testedPages().filter(tested -> tested.test().endsWith("PagesIT")))
-                .isNotEmpty()
-                .allSatisfy(tested -> assertThat(rows)
-                        .filteredOn(
-                                row -> row.startsWith("manual:" + tested.test().replace("PagesIT", " ")))
-                        .singleElement()
-                        .asString()
-                        .contains("*/" + tested.test() + ".java", "docs/" + tested.page()));
     }
 
     /** Tests find commands by their fence, and would miss those in a block without a language. */
@@ -172,9 +154,7 @@ class PagesTest {
                 .map(page -> DOCS.relativize(page).toString());
     }
 
-    private record TestedPage(String test, String page) {}
-
-    private static Stream<TestedPage> testedPages() {
+    private static Stream<String> testedPages() {
         JavaClasses tests = ArchConfiguration.withThreadLocalScope(configuration -> {
             configuration.setResolveMissingDependenciesFromClassPath(false);
             return new ClassFileImporter().importPackagesOf(PagesTest.class);
@@ -182,7 +162,6 @@ class PagesTest {
         return tests.stream()
                 .flatMap(type -> type.getMethods().stream())
                 .flatMap(method -> method.tryGetAnnotationOfType(TestsPage.class).stream()
-                        .flatMap(pages -> Stream.of(pages.value()))
-                        .map(page -> new TestedPage(method.getOwner().getSimpleName(), page)));
+                        .flatMap(pages -> Stream.of(pages.value())));
     }
 }

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs every attack briefly, and checks that it affects neither the nodes nor their other clients. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tag("cluster")
-@Tag("in-turn")
+@Tag("long")
 class AttackRunIT {
 
     private static final Duration PRESSURE = Duration.ofSeconds(1);

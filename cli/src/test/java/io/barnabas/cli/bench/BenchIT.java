@@ -42,8 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each measurement, tiny, on a cluster of three real nodes. */
-@Tag("cluster")
-@Tag("in-turn")
+@Tag("long")
 class BenchIT {
 
     @AutoClose

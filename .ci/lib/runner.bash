@@ -1,0 +1,141 @@
+# Runs the parts of .ci/run and reports their results. The script that sources this defines the arrays `usual` and `further`, the
+# name `beside` of a part that runs in the background, the function install_tools, and a function part_KIND for each kind of part.
+# A part finds its name in `part` and the seed in `seed`. What it appends to the file `details` is repeated in the summary.
+# shellcheck disable=SC2154 # defined by that script
+
+# skip REASON: ends a part that cannot run on this machine. That is a failure if the part was asked for, by its name or by --all.
+skip() {
+  echo "cannot run $part: $1" | tee -a "$details" >&2
+  touch "$results/$part.skipped"
+  exit 1
+}
+
+refuse() {
+  printf '%s\nusage: .ci/run [--list] [--seed N] [--all | PART...]\n' "$*" >&2
+  exit 2
+}
+
+# checksum [TEST...]: prints a checksum of the names and contents of the checkout's files that pass the tests of find.
+checksum() {
+  find . \( -name target -o -name .git -o -name chaos-runs -o -name node_modules -o -name '.build.*' \) -prune -o -type f "$@" -print0 |
+    LC_ALL=C sort -z | xargs -0 -r sha1sum | sha1sum | cut -c 1-12
+}
+
+# run_part NAME: stores the exit code and the seconds in NAME.result. Bash ignores `set -e` in a function that is part of a condition,
+# so no caller may test the status.
+run_part() {
+  local part=$1 details=$results/$1.details kind=${1%%:*} begun=$SECONDS arguments
+  IFS=, read -r -a arguments <<<"${part:${#kind}+1}"
+  rm -f "$details" "$results/$part".{result,skipped}
+  set +e
+  (
+    set -e
+    "part_$kind" "${arguments[@]}"
+  )
+  echo "$? $((SECONDS - begun))" >"$results/$part.result"
+  set -e
+}
+
+has_passed() { grep -qs '^0 ' "$results/$1.result"; }
+
+step() { printf '\n== %s (%s)\n' "$*" "$(date +%T)"; }
+
+# Ends a process and all its descendants.
+end_tree() {
+  local child children
+  children=$(pgrep -P "$1" || true)
+  kill "$1" 2>/dev/null || true
+  for child in $children; do end_tree "$child"; done
+}
+
+# Prints the result of each part, and fails if one has failed.
+summarize() {
+  local part status seconds outcome failed=()
+  for part in "${parts[@]}"; do
+    if [ -s "$results/$part.details" ]; then
+      step "details of $part"
+      cat "$results/$part.details"
+    fi
+  done
+  step summary
+  for part in "${parts[@]}"; do
+    read -r status seconds <"$results/$part.result"
+    if [ "$status" = 0 ]; then
+      outcome=passed
+    elif [ -e "$results/$part.skipped" ] && [ "$mode" = usual ]; then
+      outcome=SKIPPED
+    else
+      outcome=FAILED
+      failed+=("$part")
+    fi
+    printf '%5d s  %-8s %s\n' "$seconds" "$outcome" "$part"
+  done
+  printf '%5d s  in this run\n' "$SECONDS"
+  [ ${#failed[@]} = 0 ] || fail "parts have failed. To repeat them: .ci/run --seed $seed ${failed[*]}"
+}
+
+# Sets mode, seed, parts and list.
+read_arguments() {
+  local all=''
+  seed='' parts=() list=''
+  while [ $# -gt 0 ]; do
+    case $1 in
+      --all) all=1 ;;
+      --list) list=1 ;;
+      --seed)
+        [[ ${2:-} =~ ^[0-9]{1,6}$ ]] || refuse "--seed needs a number from 0 to 999999, not '${2:-}'"
+        seed=$((10#$2))
+        shift
+        ;;
+      *)
+        if [[ $1 == */* ]] || ! declare -F "part_${1%%:*}" >/dev/null; then refuse "there is no part '$1'; --all --list prints them"; fi
+        parts+=("$1")
+        ;;
+    esac
+    shift
+  done
+  if [ ${#parts[@]} -gt 0 ]; then
+    [ -z "$all" ] || refuse "--all cannot be combined with names of parts"
+    mode=named
+  elif [ -n "$all" ]; then
+    mode=all parts=("${usual[@]}" "${further[@]}")
+  else
+    mode=usual parts=("${usual[@]}")
+  fi
+  seed=${seed:-$((16#$(checksum \( -name '*.java' -o -name pom.xml \)) % 1000000))}
+}
+
+run_parts() {
+  local part
+  read_arguments "$@"
+  echo "seed $seed"
+  printf '  %s\n' "${parts[@]}"
+  [ -z "$list" ] || return 0
+
+  # A result counts only for the same files and the same seed.
+  results=$PWD/target/ci/$(checksum)-$seed
+  mkdir -p "$results"
+  step tools
+  install_tools
+  background=
+  trap '[ -z "$background" ] || end_tree "$background"' EXIT
+  for part in "${parts[@]}"; do
+    if [ "$mode" = all ] && has_passed "$part"; then
+      step "$part has passed in an earlier run"
+    elif [ "$part" = "$beside" ] && [ -z "$background" ]; then
+      step "$part starts, and runs beside the next parts"
+      run_part "$part" >"$results/$part.log" 2>&1 &
+      background=$!
+    else
+      step "$part"
+      run_part "$part"
+    fi
+  done
+  if [ -n "$background" ]; then
+    step "the output of $beside"
+    wait "$background"
+    background=
+    cat "$results/$beside.log"
+  fi
+  summarize
+}
