@@ -147,9 +147,16 @@ public final class ChaosNode {
     }
 
     private void signal(String name) {
-        process.filter(NodeProcess::isRunning)
-                .ifPresent(running -> HostCommand.run(
-                        "kill", "-" + name, Long.toString(running.handle().pid())));
+        try {
+            process.filter(NodeProcess::isRunning)
+                    .ifPresent(running -> HostCommand.run(
+                            "kill", "-" + name, Long.toString(running.handle().pid())));
+        } catch (HostCommandException e) {
+            // The node may have ended by itself just now.
+            if (isRunning()) {
+                throw e;
+            }
+        }
     }
 
     /** Fills the node's disk completely. */
