@@ -20,7 +20,11 @@ final class Clients implements AutoCloseable {
 
     /** A step of a client, which is repeated until the plan ends. */
     interface Client extends AutoCloseable {
-        /** @throws KafkaException when the client must be restarted */
+        /**
+         * Does a small part of the client's work.
+         *
+         * @throws KafkaException when the client must be restarted
+         */
         void step() throws InterruptedException, ExecutionException;
 
         @Override

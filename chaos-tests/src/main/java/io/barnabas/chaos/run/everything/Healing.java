@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Ends all faults, and follows the advice of {@code status} until it exits with 0. For one thread. */
 final class Healing {
@@ -115,8 +116,7 @@ final class Healing {
 
     private void follow(JsonNode findings) throws InterruptedException {
         List<String> commands = findings.findValuesAsText("advice").stream()
-                .flatMap(advice -> ADVICE.matcher(advice).results())
-                .map(command -> command.group(1))
+                .flatMap(this::commands)
                 .filter(command -> !NO_REMEDY.matcher(command).matches())
                 .distinct()
                 .toList();
@@ -127,6 +127,14 @@ final class Healing {
             site.recoveries()
                     .noteLosses(site.terminal().run(confirmed, Terminal.Wait.USUAL), Excuse.Kind.ADVISED_RECOVERY);
         }
+    }
+
+    /** Returns the commands that an advice names. To repeat one, the operator takes its arguments from the shell's history. */
+    private Stream<String> commands(String advice) {
+        Stream<String> named = ADVICE.matcher(advice).results().map(command -> command.group(1));
+        return advice.contains("run it again")
+                ? named.flatMap(words -> site.terminal().unfinished(words).stream())
+                : named;
     }
 
     /** Recovers the quorum once, if voters may have lost their metadata, and returns whether it did. */

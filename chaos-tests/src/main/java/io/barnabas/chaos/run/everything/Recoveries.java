@@ -18,6 +18,8 @@ final class Recoveries {
     private static final Pattern CONTINUES =
             Pattern.compile("(?m)^(?:lost\\.)?(?:later\\.)?([\\w.-]+):\\d+ continues with");
 
+    private static final int REJOIN_ATTEMPTS = 4;
+
     private final ChaosCluster cluster;
     private final Machines machines;
     private final Disks disks;
@@ -109,7 +111,7 @@ final class Recoveries {
             String command =
                     "quorum rejoin --yes --to " + survivor + "@" + address.getHostString() + ":" + address.getPort();
             if (canRejoin) {
-                terminal.runOn(node, command, Terminal.Wait.USUAL);
+                rejoin(node, command);
             } else {
                 // The manual of the releases without the command asks for an empty disk.
                 disks.replace(node);
@@ -118,6 +120,16 @@ final class Recoveries {
             machines.start(node);
         }
         return !others.isEmpty();
+    }
+
+    /** Repeats the command while it asks for that, as it does when another node has just joined. */
+    private void rejoin(int node, String command) throws InterruptedException {
+        for (int attempt = 0; attempt < REJOIN_ATTEMPTS; attempt++) {
+            Terminal.Result result = terminal.runOn(node, command, Terminal.Wait.LONG);
+            if (result.exit() == 0 || !result.output().contains("run the command again")) {
+                return;
+            }
+        }
     }
 
     private String history(int node) {

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Runs the commands of the distribution as an operator does, and keeps their output in files. For any thread. */
@@ -51,6 +53,7 @@ final class Terminal {
     private final Path directory;
     private final Commentary commentary;
     private final AtomicInteger count = new AtomicInteger();
+    private final Set<String> unfinished = new ConcurrentSkipListSet<>();
 
     record Result(int exit, String output) {}
 
@@ -74,6 +77,13 @@ final class Terminal {
         return hasSucceeded;
     }
 
+    /** Returns the commands with these first words whose last run did not exit with 0. */
+    List<String> unfinished(String words) {
+        return unfinished.stream()
+                .filter(command -> command.startsWith(words + " "))
+                .toList();
+    }
+
     /** Runs a command with the settings of a node, on its machine. */
     Result runOn(int node, String command, Wait wait) throws InterruptedException {
         List<String> words =
@@ -92,6 +102,11 @@ final class Terminal {
         Process process = NodeProcess.launch(line, Map.of(), file);
         try {
             int exit = endsInTime(process, file, wait) ? process.exitValue() : INTERRUPTED;
+            if (exit == 0) {
+                unfinished.remove(command);
+            } else {
+                unfinished.add(command);
+            }
             process.destroy();
             process.waitFor(Duration.ofSeconds(10));
             commentary.say("  barnabas " + command + ": " + (exit == INTERRUPTED ? "interrupted" : "exit code " + exit)
