@@ -7,6 +7,7 @@ import io.barnabas.cli.shared.Pause;
 import io.barnabas.net.backup.rules.RestoreMark;
 import io.barnabas.net.config.DynamicKeys;
 import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.storage.StorageLayout;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -86,7 +87,8 @@ final class RestoredTopics {
             } else if (mark.isPresent()) {
                 throw new CommandFailedException("topic '" + topic.name() + "' is an unfinished restore of "
                         + mark.get().topic() + " that was started with "
-                        + mark.get().options() + "; run that restore again, or delete the topic");
+                        + mark.get().options() + "; run that restore again"
+                        + otherBackup(mark.get(), topic.mark()) + ", or delete the topic");
             } else if (kept == null || !kept.metadata().equals(topic.mark().toString())) {
                 if (follows.isEmpty() && isEmptyRegistry(topic)) {
                     unfinished.add(topic);
@@ -103,6 +105,15 @@ final class RestoredTopics {
                                     : "choose another name with --as, or delete the existing topic"));
         }
         return unfinished;
+    }
+
+    /** The name that was given to the first run may now stand for another topic, which has been created since. */
+    private String otherBackup(RestoreMark begun, RestoreMark planned) {
+        return !request.isWholeCluster()
+                        && begun.topic().startsWith(StorageLayout.TOPICS)
+                        && !begun.topic().equals(planned.topic())
+                ? " with " + TopicSearch.option(begun.topic())
+                : "";
     }
 
     private Map<String, Map<String, String>> present(List<Plan.Topic> topics) {

@@ -192,7 +192,7 @@ record TopicSearch(StoredCluster source, long untilMs, Notes notes) {
                 + (mark.topic().startsWith(StorageLayout.TOPICS) ? " " + option(mark.topic()) : "");
     }
 
-    private static String option(String directory) {
+    static String option(String directory) {
         return "--topic " + directory.substring(StorageLayout.TOPICS.length(), directory.length() - 1);
     }
 

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -231,6 +233,35 @@ class TopicRestoreTest {
         Run resumed = cluster.restore(store, "--topic", "large", "--config", "max.message.bytes=100000");
         assertThat(resumed.exit()).as(resumed.err()).isZero();
         assertThat(cluster.read(large)).isEqualTo(records);
+    }
+
+    @Test
+    void theRefusalOfARunWhoseTopicWasCreatedAgainSaysHowToGoOn() throws Exception {
+        TopicPartition reused = cluster.tiered("reused", 1, Map.of());
+        byte[] noise = new byte[20_000];
+        new SplittableRandom(1).nextBytes(noise);
+        cluster.write(reused, System.currentTimeMillis(), "a");
+        cluster.write(reused, System.currentTimeMillis(), HexFormat.of().formatHex(noise));
+        List<String> records = cluster.read(reused);
+        cluster.awaitUploaded(reused);
+        OneNode.awaitBackup(store);
+        Run stopped = cluster.refusedRestore(
+                store, "--topic", "reused", "--as", "first", "--config", "max.message.bytes=1000");
+        assertThat(stopped.exit()).isOne();
+        delete(reused, 2);
+        cluster.tiered("reused", 1, Map.of());
+        cluster.write(reused, System.currentTimeMillis(), "new");
+        cluster.awaitUploaded(reused);
+        OneNode.awaitBackup(store);
+
+        Run refused = cluster.refusedRestore(store, "--topic", "reused", "--as", "first");
+        Matcher advice = Pattern.compile("again with --topic (reused/[^,]+),").matcher(refused.err());
+        assertThat(advice.find()).as(refused.err()).isTrue();
+        Run resumed = cluster.restore(
+                store, "--topic", advice.group(1), "--as", "first", "--config", "max.message.bytes=100000");
+
+        assertThat(resumed.exit()).as(resumed.err()).isZero();
+        assertThat(cluster.read(new TopicPartition("first", 0))).isEqualTo(records);
     }
 
     @Test
