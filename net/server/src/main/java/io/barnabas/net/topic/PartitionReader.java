@@ -44,7 +44,12 @@ public sealed interface PartitionReader extends RecordReader.Source permits Repl
 
     /** Returns such a reader, which reads past open transactions if the isolation level does. */
     static PartitionReader of(PartitionReplica replica, IsolationLevel isolation) {
-        return new ReplicaReader(replica, isolation);
+        return new ReplicaReader(replica, isolation, System.nanoTime());
+    }
+
+    /** Returns a reader of a replica on this node, which waits for downloads during the given time from now on. */
+    static PartitionReader awaitingDownloads(PartitionReplica replica, Duration time) {
+        return new ReplicaReader(replica, IsolationLevel.READ_COMMITTED, System.nanoTime() + time.toNanos());
     }
 
     int partition();

@@ -8,11 +8,19 @@ import io.barnabas.net.Causes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.IsolationLevel;
 
-/** Reads the replica on this node, whether it is the leader or not. */
-record ReplicaReader(PartitionReplica replica, IsolationLevel isolation) implements PartitionReader {
+/**
+ * Reads the replica on this node, whether it is the leader or not.
+ *
+ * @param deadlineNs the time until which reads wait for downloads from the remote storage
+ */
+record ReplicaReader(PartitionReplica replica, IsolationLevel isolation, long deadlineNs) implements PartitionReader {
+
+    private static final Duration DOWNLOAD_POLL = Duration.ofMillis(2);
 
     @Override
     public int partition() {
@@ -38,7 +46,12 @@ record ReplicaReader(PartitionReplica replica, IsolationLevel isolation) impleme
 
     @Override
     public Batches read(long from, int bytes, Reservation memory) throws IOException {
-        return switch (replica.read(from, bytes, true, isolation)) {
+        ReadOutcome outcome = replica.read(from, bytes, true, isolation);
+        while (outcome instanceof ReadOutcome.Loading && System.nanoTime() - deadlineNs < 0) {
+            LockSupport.parkNanos(DOWNLOAD_POLL.toNanos());
+            outcome = replica.read(from, bytes, true, isolation);
+        }
+        return switch (outcome) {
             case ReadOutcome.OutOfRange out ->
                 Batches.none(Math.max(from, out.offsets().logStartOffset()));
             case ReadOutcome.Loading loading -> throw new IOException(loading.reason());

@@ -11,6 +11,7 @@ import io.barnabas.net.mirror.rules.Overlap;
 import io.barnabas.net.topic.PartitionReader;
 import io.barnabas.net.topic.RecordReader;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -22,6 +23,12 @@ import java.util.Map;
 record LocalTail(Destination.Tail tail, long newestTimestampMs) {
 
     private static final int READ_BYTES = 1 << 20;
+
+    /**
+     * The time for which one attempt waits for downloads, which later attempts find in the cache. The tail may span many objects,
+     * and without waiting each would take its own attempts. The time is short, since all partitions share the thread.
+     */
+    private static final Duration DOWNLOAD_WAIT = Duration.ofMillis(500);
 
     /** Reads the log, and may wait for the disk. */
     static LocalTail read(PartitionReplica replica, RecordMemory memory, boolean isCompacted) throws IOException {
@@ -42,7 +49,8 @@ record LocalTail(Destination.Tail tail, long newestTimestampMs) {
     static LocalTail read(PartitionReplica replica, RecordMemory memory, long first, long end, boolean isCompacted)
             throws IOException {
         long from = Math.max(first, end - Overlap.OFFSETS);
-        RecordReader reader = new RecordReader(PartitionReader.of(replica), memory, READ_BYTES, 0);
+        RecordReader reader =
+                new RecordReader(PartitionReader.awaitingDownloads(replica, DOWNLOAD_WAIT), memory, READ_BYTES, 0);
         Hashes hashes = new Hashes();
         for (long next = from; next < end; ) {
             RecordReader.Progress read = reader.read(next, end, hashes);
