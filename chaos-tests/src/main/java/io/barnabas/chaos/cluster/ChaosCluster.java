@@ -268,6 +268,11 @@ public final class ChaosCluster implements AutoCloseable {
         node.start();
     }
 
+    /** Lets a node's later starts use this release instead of the earlier one. */
+    public void useThisRelease(int id) {
+        node(id).launchWith(launcher);
+    }
+
     /** Returns whether an earlier release was given. */
     public boolean hasEarlierRelease() {
         return options.earlier().isPresent();
@@ -308,7 +313,8 @@ public final class ChaosCluster implements AutoCloseable {
         return IntStream.rangeClosed(1, nodes.size()).mapToObj(this::address).collect(Collectors.joining(","));
     }
 
-    private String address(int id) {
+    /** Returns the address of a node for clients. For any thread. */
+    public String address(int id) {
         return address(id, 0);
     }
 

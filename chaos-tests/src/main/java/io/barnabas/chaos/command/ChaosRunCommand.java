@@ -198,22 +198,28 @@ public final class ChaosRunCommand implements ChaosSubcommand {
     }
 
     private int runEverything() {
-        if (nodes != RandomPlan.FIRST_NODES || loopback || earlier != null) {
+        if (nodes != RandomPlan.FIRST_NODES || loopback) {
             throw new ParameterException(
-                    spec.commandLine(), "--nodes, --loopback and --upgrade-from do not apply to --scenario everything");
+                    spec.commandLine(), "--nodes and --loopback do not apply to --scenario everything");
         }
         long number = RunSetup.seed(seed);
         PrintWriter out = output.messages();
         EverythingScenario.Outcome outcome = new EverythingScenario(
                         distribution == null ? RunSetup.home() : distribution,
-                        RunSetup.directory(directory, EverythingScenario.NAME + "-" + number),
+                        Optional.ofNullable(earlier),
+                        RunSetup.directory(directory, EverythingScenario.NAME + "-" + (plan == null ? number : "plan")),
                         settings,
                         duration,
                         out)
-                .run(plan == null ? EverythingScenario.plans(number) : Stream.of(EverythingScenario.read(plan)));
+                .run(
+                        plan == null
+                                ? EverythingScenario.plans(number, earlier != null)
+                                : Stream.of(EverythingScenario.read(plan)));
         outcome.failingPlan()
-                .ifPresent(file -> out.println("repeat:  barnabas chaos run --scenario everything --plan " + file
-                        + settingsText() + (distribution == null ? "" : " --distribution " + distribution)));
+                .ifPresent(file ->
+                        out.println("repeat:  barnabas chaos run --scenario everything --duration 20s --plan " + file
+                                + settingsText() + (distribution == null ? "" : " --distribution " + distribution)
+                                + (earlier == null ? "" : " --upgrade-from " + earlier)));
         out.println(VerdictText.verdict(outcome.judgements()) + "; plans: " + outcome.plans());
         boolean passed = outcome.failingPlan().isEmpty();
         if (output.isJson()) {

@@ -10,10 +10,13 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.Causes;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,10 +32,11 @@ final class EverythingScenario {
     static final String DESCRIPTION =
             "random plans of features, operations, mistakes and faults, each on a new cluster";
 
-    private static final int SHOWN_VIOLATIONS = 3;
+    private static final int SHOWN_VIOLATIONS = 5;
     private static final int SEEDS = 1_000_000;
 
     private final Path home;
+    private final Optional<Path> earlier;
     private final Path directory;
     private final Map<String, String> settings;
     private final PrintWriter out;
@@ -47,8 +51,30 @@ final class EverythingScenario {
      */
     record Outcome(int plans, List<Judgement> judgements, Optional<Path> failingPlan) {}
 
-    /** @param home the distribution that is tested */
-    EverythingScenario(Path home, Path directory, Map<String, String> settings, Duration duration, PrintWriter out) {
+    /**
+     * Prepares a run.
+     *
+     * @param home the distribution that is tested
+     * @param earlier the distribution from which plans may upgrade
+     */
+    EverythingScenario(
+            Path home,
+            Optional<Path> earlier,
+            Path directory,
+            Map<String, String> settings,
+            Duration duration,
+            PrintWriter out) {
+        if (directory.toString().contains(" ")) {
+            throw new CommandFailedException("the path '" + directory + "' has a space; choose another --dir");
+        }
+        for (Path distribution :
+                Stream.concat(Stream.of(home), earlier.stream()).toList()) {
+            if (!Files.isExecutable(distribution.resolve("bin/barnabas"))) {
+                throw new CommandFailedException(
+                        distribution + " is not an unpacked distribution: it has no bin/barnabas");
+            }
+        }
+        this.earlier = earlier;
         this.home = home;
         this.directory = directory;
         this.settings = settings;
@@ -57,16 +83,20 @@ final class EverythingScenario {
     }
 
     /** Returns the plans of a seed. The first has that seed itself, so the seed of any plan repeats it. */
-    static Stream<RandomPlan> plans(long seed) {
+    static Stream<RandomPlan> plans(long seed, boolean upgrades) {
         return Stream.concat(
                         Stream.of(seed),
                         new SplittableRandom(seed).longs(0, SEEDS).boxed())
-                .map(RandomPlans::of);
+                .map(upgrades ? RandomPlans::withUpgrade : RandomPlans::of);
     }
 
     static RandomPlan read(Path file) {
         try {
             return PlanText.parse(Files.readAllLines(file));
+        } catch (NoSuchFileException e) {
+            throw new CommandFailedException("there is no file " + file, e);
+        } catch (CharacterCodingException e) {
+            throw new CommandFailedException("cannot read the plan " + file + ": save it as UTF-8", e);
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailedException("cannot read the plan " + file + ": " + Causes.message(e), e);
         }
@@ -81,14 +111,25 @@ final class EverythingScenario {
             judgements = run(plan);
             Set<String> broken = broken(judgements);
             if (!broken.isEmpty()) {
-                RandomPlan shortest = Shrinker.shrink(
-                        plan, other -> !Collections.disjoint(broken, broken(run(other))), this::hasTime);
+                Path file = write(plan, directory.resolve("failing.plan"));
+                tell("The plan has failed, and is saved in " + file + ".");
+                RandomPlan shortest = Shrinker.shrink(plan, other -> failsToo(other, broken, file), this::hasTime);
                 out.println("The shortest plan that has failed:");
                 PlanText.lines(shortest).forEach(line -> out.println("  " + line));
-                return new Outcome(count, judgements, Optional.of(write(shortest, directory.resolve("failing.plan"))));
+                return new Outcome(count, judgements, Optional.of(file));
             }
         }
         return new Outcome(count, judgements, Optional.empty());
+    }
+
+    /** Runs a shorter plan, and saves it if it fails one of the same checks. */
+    private boolean failsToo(RandomPlan shorter, Set<String> broken, Path file) {
+        tell("Trying whether it also fails with " + shorter.steps().size() + " of its steps.");
+        boolean fails = !Collections.disjoint(broken, broken(run(shorter)));
+        if (fails) {
+            write(shorter, file);
+        }
+        return fails;
     }
 
     private boolean hasTime() {
@@ -110,7 +151,7 @@ final class EverythingScenario {
         tell("== " + write(plan, logs.resolve("plan")));
         PlanText.lines(plan).subList(0, 1 + plan.topics().size()).forEach(this::tell);
         try {
-            List<Judgement> judgements = PlanRun.run(plan, home, logs, settings, this::tell).stream()
+            List<Judgement> judgements = PlanRun.run(plan, home, earlier, logs, settings, this::tell).stream()
                     .map(EverythingScenario::shortened)
                     .toList();
             VerdictText.print(out, judgements);
@@ -123,12 +164,17 @@ final class EverythingScenario {
         }
     }
 
+    /** Keeps one of the violations that differ only in their keys, offsets and times. */
     private static Judgement shortened(Judgement all) {
+        Set<String> kinds = new HashSet<>();
         return new Judgement(
                 all.promise(),
                 all.checked(),
                 all.broken(),
-                all.violations().stream().limit(SHOWN_VIOLATIONS).toList(),
+                all.violations().stream()
+                        .filter(violation -> kinds.add(violation.what().replaceAll("\\S*r\\d+|(?<!node )\\d+", "")))
+                        .limit(SHOWN_VIOLATIONS)
+                        .toList(),
                 all.undecided());
     }
 

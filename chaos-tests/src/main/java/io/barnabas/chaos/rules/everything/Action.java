@@ -22,6 +22,8 @@ public enum Action {
     ISOLATE_STANDBY(Kind.FAULT, Need.STANDBY),
     /** Cuts the power of the second cluster, and starts it again. */
     CRASH_STANDBY(Kind.FAULT, Need.STANDBY),
+    /** A producer dies in a transaction. It has written to each topic, or to the output of the topic's application. */
+    HANG_TRANSACTION(Kind.FAULT),
 
     /** Restarts a node on an empty disk, and keeps the real one. */
     EMPTY_MOUNT(Kind.MISTAKE, Need.NODES),
@@ -31,6 +33,8 @@ public enum Action {
     LOSE_DIRECTORY(Kind.MISTAKE, Need.NODES),
     RECOVER_PARTITIONS(Kind.MISTAKE, Need.TOPIC),
     RECOVER_QUORUM(Kind.MISTAKE, Need.NODES),
+    /** A new client writes to the standby, before it writes to the right cluster. */
+    WRITE_TO_STANDBY(Kind.MISTAKE, Need.STANDBY),
 
     JOIN(Kind.OPERATION),
     DECOMMISSION(Kind.OPERATION, Need.NODES),
@@ -38,6 +42,8 @@ public enum Action {
     SET_REPLICAS(Kind.OPERATION, Need.TOPIC),
     ADD_PARTITIONS(Kind.OPERATION, Need.TOPIC),
     RECREATE_TOPIC(Kind.OPERATION, Need.TOPIC),
+    /** Lets a topic keep its records for good. */
+    EXTEND_RETENTION(Kind.OPERATION, Need.TOPIC, Need.RETENTION),
     BALANCE(Kind.OPERATION),
     /** Writes the file for {@link #APPLY}. */
     EXPORT(Kind.OPERATION),
@@ -51,7 +57,18 @@ public enum Action {
     /** A failover that drains the link first. */
     SWITCH_OVER(Kind.FAILOVER, Need.STANDBY),
 
+    /** Throttles the copying of replicas, so that a small log stands for a large one. */
+    SLOW_COPIES(Kind.PREPARATION),
+    /** The clients stay stopped until the cluster is healthy at the end. */
+    STOP_CLIENTS(Kind.PREPARATION),
+    UPGRADE(Kind.PREPARATION, Need.NODES, Need.UPGRADE),
+    /** Upgrades the remaining nodes, and raises the feature level. */
+    FINISH_UPGRADE(Kind.PREPARATION, Need.UPGRADE),
+
     START(Kind.SEQUEL, Need.NODES),
+    /** Empties the disk of a decommissioned node, and lets it join as a new one. */
+    REUSE_NODE(Kind.SEQUEL, Need.NODES),
+    FAST_COPIES(Kind.SEQUEL),
     THAW(Kind.SEQUEL, Need.NODES),
     FREE_DISK(Kind.SEQUEL, Need.NODES),
     RECONNECT(Kind.SEQUEL, Need.NODES),
@@ -69,6 +86,8 @@ public enum Action {
         OPERATION,
         /** Has an effect only once in a plan. */
         FAILOVER,
+        /** Is drawn only before other actions. */
+        PREPARATION,
         /** Is drawn only as the sequel of another action. */
         SEQUEL
     }
@@ -78,7 +97,9 @@ public enum Action {
         NODES,
         TOPIC,
         TIERING,
-        STANDBY
+        RETENTION,
+        STANDBY,
+        UPGRADE
     }
 
     private final Kind kind;
@@ -99,11 +120,29 @@ public enum Action {
         return needs.contains(need);
     }
 
-    /** Returns the action that usually follows a few steps later, on the same node. */
-    Optional<Action> sequel() {
+    /** Whether a topic has the features that the action needs. */
+    boolean suits(PlanTopic topic) {
+        return (!needs(Need.TIERING) || topic.has(PlanTopic.Feature.TIERING))
+                && (!needs(Need.RETENTION) || topic.has(PlanTopic.Feature.RETENTION));
+    }
+
+    /** Whether the manual promises that clients can write while the action is carried out, if there is no fault. */
+    public boolean keepsTopicsAvailable() {
+        return kind == Kind.OPERATION || this == SLOW_COPIES || this == FAST_COPIES || this == APPLY;
+    }
+
+    /** Returns the actions of which one usually follows a few steps later, on the same node. */
+    List<Action> sequels() {
+        return this == DECOMMISSION
+                ? List.of(START, REUSE_NODE)
+                : sequel().stream().toList();
+    }
+
+    private Optional<Action> sequel() {
         return Optional.ofNullable(
                 switch (this) {
-                    case KILL, STOP, CUT_POWER, DECOMMISSION -> START;
+                    case KILL, STOP, CUT_POWER -> START;
+                    case SLOW_COPIES -> FAST_COPIES;
                     case FREEZE -> THAW;
                     case FILL_DISK -> FREE_DISK;
                     case ISOLATE, CUT_LINK, WRONG_MTU -> RECONNECT;
@@ -122,7 +161,7 @@ public enum Action {
     List<String> choices() {
         return switch (this) {
             case SET_REPLICAS -> List.of("1", "2", "3");
-            case ADD_PARTITIONS -> List.of("4", "5");
+            case ADD_PARTITIONS -> List.of("4", "16");
             case LOSE_DIRECTORY -> List.of("replicas", "journal", "index", "metadata", "partitions");
             case WRONG_CLOCK -> List.of("ahead", "behind");
             case BURST -> List.of("topics", "groups", "producers");
@@ -135,7 +174,14 @@ public enum Action {
     boolean isInterruptible() {
         return canRunInBackground()
                 || kind == Kind.FAILOVER
-                || EnumSet.of(RECOVER_PARTITIONS, RECOVER_QUORUM, DECOMMISSION, RECREATE_TOPIC, RESTORE_TOPIC, REVERSE)
+                || EnumSet.of(
+                                RECOVER_PARTITIONS,
+                                RECOVER_QUORUM,
+                                DECOMMISSION,
+                                RECREATE_TOPIC,
+                                RESTORE_TOPIC,
+                                REVERSE,
+                                FINISH_UPGRADE)
                         .contains(this);
     }
 

@@ -10,13 +10,17 @@ import java.util.Set;
  *
  * @param endOffsets in the order of their requests
  * @param taken the keys that each topic's share group has received
+ * @param producers the clients whose records have each producer id
+ * @param firstLossMs the time at which the operator first did something that may lose records
  */
 public record Answers(
         List<EndOffset> endOffsets,
         List<Registration> registrations,
         List<Lookup> lookups,
         List<Success> successes,
-        Map<String, Set<String>> taken) {
+        Map<String, Set<String>> taken,
+        Map<Long, Set<String>> producers,
+        long firstLossMs) {
 
     /** The id that the registry gave to a new schema. */
     public record Registration(String schema, int id, long sentMs) {}

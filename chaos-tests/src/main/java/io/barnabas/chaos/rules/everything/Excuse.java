@@ -25,7 +25,7 @@ public record Excuse(Kind kind, String topic, long untilMs, Set<String> kept) {
         QUORUM_RECOVERY,
         /** A node runs on an old copy of its disk, which the cluster cannot detect. It covers only records that have lost a copy. */
         OUTDATED_DISK,
-        /** The standby has taken over without a drain. It may lack records, but the reverse must save them. */
+        /** The standby has taken over without a drain. It may lack the records that it has announced, but the reverse must save them. */
         FAILOVER;
 
         /** Whether a log may have lost its end, so that transactions may be incomplete and offsets are used again. */

@@ -7,16 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.kafka.common.TopicPartition;
 
-/** Checks end offsets, the progress of groups, and schema ids. */
+/** Checks end offsets, the progress of groups, producer ids and schema ids. */
 final class NothingGoesBack {
 
     private static final String SCHEMAS = "_schemas";
 
     private final Observations seen;
-    private final Findings findings =
-            new Findings("no end offset goes back, no group skips input, and no schema id gets a second meaning");
+    private final Findings findings = new Findings(
+            "no end offset goes back, no group skips input, and no producer id or schema id gets a second meaning");
 
     private NothingGoesBack(Observations seen) {
         this.seen = seen;
@@ -25,6 +26,7 @@ final class NothingGoesBack {
     static Findings of(Observations seen) {
         NothingGoesBack check = new NothingGoesBack(seen);
         check.endOffsets();
+        check.producerIds();
         check.schemaIds();
         seen.wholeState().ifPresent(state -> {
             check.schemasKept(state);
@@ -48,9 +50,11 @@ final class NothingGoesBack {
                     .map(Map.Entry::getValue)
                     .orElse(end);
             findings.checked();
-            if (end.offset() < before.offset()
-                    && Set.of(Excuse.Kind.EXPIRED)
-                            .containsAll(seen.excuses(end.partition().topic(), before.askedMs()))) {
+            boolean isExcused =
+                    end.askedMs() + EndOffset.TIMEOUT_MS >= seen.answers().firstLossMs()
+                            && !Set.of(Excuse.Kind.EXPIRED)
+                                    .containsAll(seen.excuses(end.partition().topic(), before.askedMs()));
+            if (end.offset() < before.offset() && !isExcused) {
                 findings.broken(before + " is followed by " + end, Place.of(end.partition(), end.offset()));
             }
             byEpoch.put(end.leaderEpoch(), end);
@@ -81,6 +85,18 @@ final class NothingGoesBack {
             if (!taken.contains(write.key())) {
                 write.report(findings, "was never delivered to the share group");
             }
+        }
+    }
+
+    private void producerIds() {
+        if (seen.excuses().stream().noneMatch(excuse -> excuse.kind() == Excuse.Kind.OUTDATED_DISK)) {
+            seen.answers().producers().forEach((id, clients) -> {
+                findings.checked();
+                if (clients.size() > 1) {
+                    findings.broken(
+                            "the producer id " + id + " was used by " + new TreeSet<>(clients), Place.of("cluster"));
+                }
+            });
         }
     }
 

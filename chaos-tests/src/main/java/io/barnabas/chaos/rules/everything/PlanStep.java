@@ -24,6 +24,7 @@ public record PlanStep(
 
     public PlanStep {
         nodes = List.copyOf(nodes);
+        RandomPlan.requireWithin("pause", pauseSeconds, 0, 3_600);
         String name = PlanText.word(action);
         if (action.needs(Action.Need.NODES) == nodes.isEmpty()) {
             throw new IllegalArgumentException(name + (nodes.isEmpty() ? " needs nodes" : " takes no nodes"));
@@ -41,6 +42,10 @@ public record PlanStep(
                 && !(manner == Manner.BACKGROUND ? action.canRunInBackground() : action.isInterruptible())) {
             throw new IllegalArgumentException(name + " cannot have the manner " + PlanText.word(manner));
         }
+    }
+
+    PlanStep withPause(int seconds) {
+        return new PlanStep(action, nodes, topic, value, manner, seconds);
     }
 
     boolean isHarmful() {

@@ -55,7 +55,7 @@ public final class PlanText {
     }
 
     /**
-     * Reads a plan. Empty lines, and those that begin with {@code #}, are ignored.
+     * Reads a plan. Empty lines are ignored, and {@code #} begins a comment.
      *
      * @throws IllegalArgumentException when the text is not a plan; the message names the line
      */
@@ -66,8 +66,9 @@ public final class PlanText {
         List<PlanTopic> topics = new ArrayList<>();
         List<PlanStep> steps = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
-            String text = lines.get(i).replace("\uFEFF", "").strip();
-            if (text.isEmpty() || text.startsWith("#")) {
+            String text =
+                    lines.get(i).replace("\uFEFF", "").replaceFirst("#.*", "").strip();
+            if (text.isEmpty()) {
                 continue;
             }
             try {
@@ -80,6 +81,10 @@ public final class PlanText {
                 if (!line.fields.isEmpty()) {
                     throw new IllegalArgumentException("unknown fields " + line.fields.keySet());
                 }
+            } catch (NumberFormatException e) {
+                throw new IllegalArgumentException(
+                        "line " + (i + 1) + ": a number is not a whole one without a unit, or is too large: " + text,
+                        e);
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("line " + (i + 1) + ": " + e.getMessage(), e);
             }

@@ -22,6 +22,9 @@ public record PlanTopic(String name, int partitions, int replicas, int minInsync
 
     public PlanTopic {
         features = Set.copyOf(features);
+        RandomPlan.requireWithin("partitions", partitions, 1, 1_000);
+        RandomPlan.requireWithin("replicas", replicas, 1, RandomPlan.FIRST_NODES);
+        RandomPlan.requireWithin("min-insync", minInsync, 1, RandomPlan.FIRST_NODES);
     }
 
     public boolean has(Feature feature) {

@@ -23,21 +23,48 @@ public record RandomPlan(
     public static final int FIRST_NODES = 3;
     public static final int MAX_NODES = 4;
 
+    static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
+    static final int MAX_VALUE_BYTES = 1_000_000;
+
     public enum Feature {
         /** A client registers schemas. */
         SCHEMAS,
         /** A second cluster of one node mirrors the first. */
-        STANDBY
+        STANDBY,
+        /** The cluster began as node 1 alone, which lists only itself as a voter. */
+        GROWN,
+        /** The nodes start with an earlier release. */
+        UPGRADE
     }
 
     public RandomPlan {
         features = Set.copyOf(features);
         topics = List.copyOf(topics);
         steps = List.copyOf(steps);
+        requireOneOf("codec", codec, CODECS);
+        requireOneOf("balance", balanceMode, balanceModes(features));
+        requireWithin("max-value-bytes", maxValueBytes, 0, MAX_VALUE_BYTES);
         Optional<String> flaw = flaw(features, topics, steps);
         if (flaw.isPresent()) {
             throw new IllegalArgumentException(flaw.get());
         }
+    }
+
+    static void requireWithin(String field, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(field + " must be from " + min + " to " + max + ", not " + value);
+        }
+    }
+
+    private static void requireOneOf(String field, String value, List<String> all) {
+        if (!all.contains(value)) {
+            throw new IllegalArgumentException(field + " must be one of " + all + ", not '" + value + "'");
+        }
+    }
+
+    /** Returns the modes of the balancer that suit a cluster. A grown one needs it to get its voters. */
+    static List<String> balanceModes(Set<Feature> features) {
+        return features.contains(Feature.GROWN) ? List.of("heal", "all") : List.of("off", "heal", "all");
     }
 
     /** Returns the reason why a plan would not do what it says. */
@@ -49,8 +76,10 @@ public record RandomPlan(
             return Optional.of("the plan has no fault and no mistake");
         }
         boolean hasJoined = false;
+        boolean isUpgraded = !features.contains(Feature.UPGRADE);
         for (PlanStep step : steps) {
             hasJoined |= step.action() == Action.JOIN;
+            isUpgraded |= step.action() == Action.FINISH_UPGRADE;
             List<PlanTopic> affected = topics.stream()
                     .filter(topic -> step.topic().isEmpty() || topic.name().equals(step.topic()))
                     .toList();
@@ -64,9 +93,18 @@ public record RandomPlan(
             if (step.action().needs(Action.Need.STANDBY) && !features.contains(Feature.STANDBY)) {
                 return Optional.of(line + " needs the feature 'standby'");
             }
-            if (step.action().needs(Action.Need.TIERING)
-                    && affected.stream().noneMatch(topic -> topic.has(PlanTopic.Feature.TIERING))) {
-                return Optional.of(line + " needs a topic with the feature 'tiering'");
+            if (step.action().needs(Action.Need.UPGRADE) && !features.contains(Feature.UPGRADE)) {
+                return Optional.of(line + " needs the feature 'upgrade'");
+            }
+            // The checks expect the guarantees of this release.
+            if (!isUpgraded
+                    && Set.of(Action.Kind.MISTAKE, Action.Kind.FAILOVER)
+                            .contains(step.action().kind())) {
+                return Optional.of(line + " needs an earlier step 'finish-upgrade'");
+            }
+            if (affected.stream().noneMatch(step.action()::suits)) {
+                return Optional.of(line + " needs a topic with the feature '"
+                        + (step.action().needs(Action.Need.TIERING) ? "tiering" : "retention") + "'");
             }
         }
         return Optional.empty();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -18,11 +19,47 @@ import java.util.stream.Stream;
 public final class RandomPlans {
 
     private static final List<String> TOPICS = List.of("orders", "payments", "visits");
-    private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
-    private static final List<Integer> VALUE_BYTES = List.of(20, 3_000, 3_000, 100_000, 1_000_000);
+    private static final List<Integer> VALUE_BYTES =
+            List.of(20, 3_000, 3_000, 3_000, 100_000, RandomPlan.MAX_VALUE_BYTES);
+    private static final List<Integer> PARTITIONS = List.of(1, 1, 2, 3, 3, 12);
 
-    /** The last two are longer than a replica stays in the ISR, and than the balancer waits for a node. */
-    private static final List<Integer> PAUSES = List.of(0, 0, 0, 1, 1, 2, 2, 3, 5, 12, 20);
+    /** The last is longer than a replica stays in the ISR, and than the balancer waits for a node. */
+    private static final List<Integer> PAUSES = List.of(0, 0, 0, 0, 1, 1, 1, 2, 3, 5, 17);
+
+    /** The time that a node needs to start, and that a disturbance needs to take effect. */
+    private static final int SETTLING_SECONDS = 5;
+
+    /** An operator may need longer to decide on a failover than the link's requests need to time out. */
+    private static final int DECISION_SECONDS = 35;
+
+    private static final Set<Action> NEED_TIME = EnumSet.of(
+            Action.START,
+            Action.LOSE_DIRECTORY,
+            Action.REUSE_NODE,
+            Action.ISOLATE_STANDBY,
+            Action.HANG_TRANSACTION,
+            Action.WRITE_TO_STANDBY);
+
+    private static final List<Action> COPY_REPLICAS =
+            List.of(Action.MOVE, Action.SET_REPLICAS, Action.DECOMMISSION, Action.BALANCE);
+    private static final List<Action> CHANGE_DISKS =
+            List.of(Action.EMPTY_MOUNT, Action.COPY_DISK, Action.LOSE_DIRECTORY);
+    private static final List<Action> CHANGE_METADATA = List.of(
+            Action.JOIN,
+            Action.MOVE,
+            Action.SET_REPLICAS,
+            Action.ADD_PARTITIONS,
+            Action.EXTEND_RETENTION,
+            Action.RECREATE_TOPIC);
+    private static final List<Action> DISTURB_LINK =
+            List.of(Action.WRITE_TO_STANDBY, Action.HANG_TRANSACTION, Action.ISOLATE_STANDBY);
+
+    /** The events of which a plan has at most one. Each comes with the situation for which it is meant. */
+    private enum Crisis {
+        NONE,
+        FAILOVER,
+        LOST_MAJORITY
+    }
 
     private final SplittableRandom random;
     private final Set<RandomPlan.Feature> features = EnumSet.noneOf(RandomPlan.Feature.class);
@@ -45,128 +82,255 @@ public final class RandomPlans {
         random = new SplittableRandom(seed);
         List<Integer> all = shuffledNodes();
         usual = all.getFirst();
-        spared = all.getLast();
+        boolean isGrown = chance(30);
+        if (isGrown) {
+            features.add(RandomPlan.Feature.GROWN);
+        }
+        // The manual warns that a founder on an empty disk may begin a second cluster.
+        spared = isGrown ? 1 : all.getLast();
     }
 
     public static RandomPlan of(long seed) {
-        return new RandomPlans(seed).draw(seed);
+        return new RandomPlans(seed).draw(seed, false);
     }
 
-    private RandomPlan draw(long seed) {
-        Stream.of(RandomPlan.Feature.values())
-                .filter(_ -> random.nextInt(5) < 2)
-                .forEach(features::add);
-        TOPICS.forEach(name -> topics.add(topic(name)));
-        boolean hasStandby = features.contains(RandomPlan.Feature.STANDBY);
-        List<Action> actions = new ArrayList<>(some(Action.Kind.FAULT, random.nextInt(1, 3)));
-        actions.addAll(some(Action.Kind.MISTAKE, random.nextInt(2) + (hasStandby ? 0 : 1)));
-        actions.addAll(some(Action.Kind.OPERATION, random.nextInt(4)));
-        // Each action occurs, and some again.
-        IntStream.range(0, random.nextInt(3)).forEach(_ -> actions.add(any(actions)));
-        if (hasStandby && random.nextInt(6) > 0) {
-            actions.add(any(List.of(Action.FAIL_OVER, Action.FAIL_OVER, Action.SWITCH_OVER)));
+    /** Returns a plan that begins with an upgrade from an earlier release. */
+    public static RandomPlan withUpgrade(long seed) {
+        return new RandomPlans(seed).draw(seed, true);
+    }
+
+    private RandomPlan draw(long seed, boolean upgrades) {
+        Crisis crisis = any(List.of(Crisis.values()));
+        if (chance(60)) {
+            features.add(RandomPlan.Feature.SCHEMAS);
         }
-        for (Action action : shuffled(actions)) {
-            add(action);
+        if (crisis == Crisis.FAILOVER || chance(15)) {
+            features.add(RandomPlan.Feature.STANDBY);
+        }
+        TOPICS.forEach(name -> topics.add(topic(name, upgrades)));
+        if (upgrades) {
+            addUpgrade();
+        }
+        for (Action action : actions(crisis)) {
+            switch (action) {
+                case RECOVER_QUORUM -> addLostMajority();
+                case FAIL_OVER -> addFailover();
+                default -> add(action, candidates());
+            }
             steps.addAll(sequels.getOrDefault(turn++, List.of()));
         }
         sequels.tailMap(turn).values().forEach(steps::addAll);
         return new RandomPlan(
-                seed, any(CODECS), any(VALUE_BYTES), any(List.of("off", "heal", "all")), features, topics, steps);
+                seed,
+                any(RandomPlan.CODECS),
+                any(VALUE_BYTES),
+                any(RandomPlan.balanceModes(features)),
+                features,
+                topics,
+                steps);
     }
 
-    private PlanTopic topic(String name) {
+    private PlanTopic topic(String name, boolean upgrades) {
         int replicas = random.nextInt(1, 4);
         Set<PlanTopic.Feature> drawn = Stream.of(PlanTopic.Feature.values())
-                .filter(_ -> random.nextInt(4) == 0)
+                .filter(feature -> chance(25) && !(upgrades && feature == PlanTopic.Feature.LATE))
                 .collect(Collectors.toSet());
-        return new PlanTopic(name, random.nextInt(1, 4), replicas, random.nextInt(replicas) + 1, drawn);
+        // The setting may exceed the number of replicas, which then caps it.
+        return new PlanTopic(name, any(PARTITIONS), replicas, random.nextInt(Math.max(2, replicas)) + 1, drawn);
     }
 
-    private List<Action> some(Action.Kind kind, int count) {
-        return shuffled(Stream.of(Action.values())
-                        .filter(action ->
-                                action.kind() == kind && !topicsFor(action).isEmpty())
-                        .filter(action ->
-                                features.contains(RandomPlan.Feature.STANDBY) || !action.needs(Action.Need.STANDBY))
-                        .toList())
-                .subList(0, count);
+    /** Returns the actions of the turns. A plan with a crisis has fewer others, since that takes many steps. */
+    private List<Action> actions(Crisis crisis) {
+        boolean isCalm = crisis == Crisis.NONE;
+        List<Action> actions = new ArrayList<>(some(ofKind(Action.Kind.FAULT), isCalm ? random.nextInt(1, 3) : 1));
+        if (isCalm && chance(50)) {
+            actions.add(any(List.of(Action.KILL, Action.CUT_POWER)));
+        }
+        if (chance(isCalm ? 70 : 15)) {
+            actions.addAll(some(CHANGE_DISKS, random.nextInt(1, 3)));
+        }
+        if (chance(20)) {
+            actions.addAll(some(List.of(Action.RECOVER_PARTITIONS, Action.WRITE_TO_STANDBY), 1));
+        }
+        if (chance(isCalm ? 70 : 20)) {
+            actions.add(any(COPY_REPLICAS));
+        }
+        actions.addAll(some(ofKind(Action.Kind.OPERATION), random.nextInt(3)));
+        if (chance(50)) {
+            actions.add(any(actions));
+        }
+        switch (crisis) {
+            case FAILOVER -> actions.add(chance(80) ? Action.FAIL_OVER : Action.SWITCH_OVER);
+            case LOST_MAJORITY -> actions.add(Action.RECOVER_QUORUM);
+            case NONE -> {}
+        }
+        return shuffled(actions);
     }
 
-    private List<PlanTopic> topicsFor(Action action) {
-        return topics.stream()
-                .filter(topic -> topic.has(PlanTopic.Feature.TIERING) || !action.needs(Action.Need.TIERING))
+    private static List<Action> ofKind(Action.Kind kind) {
+        return Stream.of(Action.values())
+                .filter(action -> action.kind() == kind)
                 .toList();
     }
 
-    /** Adds an action, and mostly the situation for which it is meant. */
-    private void add(Action action) {
+    /** Returns some of those actions for which the plan has the features. */
+    private List<Action> some(List<Action> actions, int count) {
+        return shuffled(actions).stream()
+                .filter(action -> topics.stream().anyMatch(action::suits))
+                .filter(action -> features.contains(RandomPlan.Feature.STANDBY) || !action.needs(Action.Need.STANDBY))
+                .limit(count)
+                .toList();
+    }
+
+    /** Upgrades one node after the other. In between, the cluster of two releases gets operations and short faults. */
+    private void addUpgrade() {
+        features.add(RandomPlan.Feature.UPGRADE);
+        for (int node : shuffledNodes()) {
+            steps.add(step(Action.UPGRADE, List.of(node)));
+            Action action = some(
+                            chance(50) ? CHANGE_METADATA : List.of(Action.KILL, Action.CUT_POWER, Action.FREEZE), 1)
+                    .getFirst();
+            List<Integer> targets = shuffledNodes().subList(0, action.needs(Action.Need.NODES) ? 1 : 0);
+            addAlone(action, targets);
+            action.sequels().forEach(sequel -> steps.add(step(sequel, targets)));
+        }
+        steps.add(step(Action.FINISH_UPGRADE, List.of()));
+    }
+
+    /** The survivor has often missed the last changes, and the operator may try a second one. */
+    private void addLostMajority() {
+        boolean losesMetadata = chance(40);
+        int survivor = losesMetadata ? spared : random.nextInt(RandomPlan.FIRST_NODES) + 1;
+        if (chance(70)) {
+            addAlone(any(List.of(Action.STOP, Action.KILL)), List.of(survivor));
+            some(CHANGE_METADATA, random.nextInt(1, 4)).forEach(action -> add(action, nodesBut(survivor)));
+        }
+        maybeStopClients();
+        // Without this step, the operator takes a cluster that works for a lost one.
+        List<Integer> lost = nodesBut(survivor).stream()
+                .filter(node -> node <= RandomPlan.FIRST_NODES || chance(40))
+                .toList();
+        if (losesMetadata || chance(90)) {
+            addWithSequels(Action.KILL, lost);
+        }
+        if (losesMetadata) {
+            steps.add(new PlanStep(
+                    Action.LOSE_DIRECTORY, lost, "", "metadata", PlanStep.Manner.ONCE, 2 * SETTLING_SECONDS));
+        }
+        addAlone(Action.RECOVER_QUORUM, List.of(survivor));
+        if (!losesMetadata && chance(50)) {
+            addWithSequels(Action.KILL, List.of(survivor));
+            addAlone(Action.RECOVER_QUORUM, List.of(lost.getFirst()));
+        }
+    }
+
+    private void addFailover() {
+        DISTURB_LINK.stream().filter(_ -> chance(50)).forEach(action -> addWithSequels(action, List.of()));
+        maybeStopClients();
+        if (chance(60)) {
+            addWithSequels(Action.KILL, shuffledNodes());
+        }
+        if (chance(40) && !steps.isEmpty()) {
+            steps.add(steps.removeLast().withPause(DECISION_SECONDS));
+        }
+        addWithSequels(Action.FAIL_OVER, List.of());
+    }
+
+    private void maybeStopClients() {
+        if (chance(40)) {
+            addAlone(Action.STOP_CLIENTS, List.of());
+        }
+    }
+
+    /** Adds an action on the first of these nodes, and the steps that prepare it. */
+    private void add(Action action, List<Integer> candidates) {
         if (action == Action.DECOMMISSION && nodes < RandomPlan.MAX_NODES) {
-            add(Action.JOIN, List.of());
+            addAlone(Action.JOIN, List.of());
         }
-        List<Integer> all = shuffledNodes();
-        if (random.nextInt(3) > 0) {
-            Collections.swap(all, 0, all.indexOf(usual));
+        if (COPY_REPLICAS.contains(action) && chance(action == Action.DECOMMISSION ? 20 : 50)) {
+            addWithSequels(Action.SLOW_COPIES, List.of());
         }
-        if (action == Action.RECOVER_QUORUM && random.nextInt(5) > 0) {
-            add(Action.KILL, all.subList(1, all.size() - random.nextInt(nodes - 2)));
-        }
-        if (action == Action.FAIL_OVER && random.nextBoolean()) {
-            add(Action.ISOLATE_STANDBY, List.of());
-        }
-        if (action == Action.FAIL_OVER && random.nextInt(3) > 0) {
-            add(Action.KILL, all);
-        }
-        List<Integer> notSpared = all.stream().filter(node -> node != spared).toList();
-        add(
+        addWithSequels(
                 action,
                 switch (action) {
-                    case KILL, STOP, CUT_POWER -> all.subList(0, any(List.of(1, 1, 2, 2, nodes)));
-                    case MOVE -> all.subList(0, random.nextInt(1, 4));
-                    case EMPTY_MOUNT, COPY_DISK, LOSE_DIRECTORY, DECOMMISSION -> notSpared.subList(0, 1);
-                    default -> all.subList(0, action.needs(Action.Need.NODES) ? 1 : 0);
+                    case KILL, STOP, CUT_POWER -> candidates.subList(0, any(List.of(1, 2, 2, candidates.size())));
+                    case MOVE -> candidates.subList(0, random.nextInt(Math.min(3, candidates.size())) + 1);
+                    case EMPTY_MOUNT, COPY_DISK, LOSE_DIRECTORY ->
+                        candidates.stream()
+                                .filter(node -> node != spared)
+                                .limit(1)
+                                .toList();
+                    case DECOMMISSION -> List.of(features.contains(RandomPlan.Feature.GROWN) ? 1 : usual);
+                    default -> candidates.subList(0, action.needs(Action.Need.NODES) ? 1 : 0);
                 });
     }
 
-    private void add(Action action, List<Integer> targets) {
+    private void addAlone(Action action, List<Integer> targets) {
         steps.add(step(action, targets));
         if (action == Action.JOIN) {
             nodes = RandomPlan.MAX_NODES;
         }
-        action.sequel().ifPresent(sequel -> {
-            List<List<Integer>> each = targets.isEmpty()
-                    ? List.of(targets)
-                    : targets.stream().map(List::of).toList();
-            for (List<Integer> target : each) {
-                // Without its sequel, a fault lasts until the end of the plan.
-                if (random.nextInt(6) > 0) {
-                    sequels.computeIfAbsent(turn + random.nextInt(3), _ -> new ArrayList<>())
-                            .add(step(sequel, target));
-                }
+    }
+
+    private void addWithSequels(Action action, List<Integer> targets) {
+        addAlone(action, targets);
+        List<List<Integer>> each = targets.isEmpty()
+                ? List.of(targets)
+                : targets.stream().map(List::of).toList();
+        for (List<Integer> target : each) {
+            // Without its sequel, a fault lasts until the end of the plan.
+            if (!action.sequels().isEmpty() && chance(85)) {
+                sequels.computeIfAbsent(turn + random.nextInt(3), _ -> new ArrayList<>())
+                        .add(step(any(action.sequels()), target));
             }
-        });
+        }
     }
 
     private PlanStep step(Action action, List<Integer> targets) {
         PlanStep.Manner manner = action.isInterruptible() && random.nextBoolean()
                 ? any(List.of(PlanStep.Manner.values()))
                 : PlanStep.Manner.ONCE;
-        List<PlanTopic> possible = topicsFor(action);
-        // A node needs some seconds to start.
-        boolean startsNode = action == Action.EMPTY_MOUNT || action == Action.JOIN || action == Action.LOSE_DIRECTORY;
+        List<PlanTopic> possible = topics.stream().filter(action::suits).toList();
+        int pause = any(PAUSES);
+        Optional<PlanTopic> topic = action.needs(Action.Need.TOPIC)
+                ? Optional.of(random.nextBoolean() ? possible.getFirst() : any(possible))
+                : Optional.empty();
+        String value = action.choices().isEmpty() ? "" : any(action.choices());
+        if (action == Action.SET_REPLICAS) {
+            // A lower factor would be refused.
+            value = Integer.toString(
+                    Math.max(Integer.parseInt(value), topic.orElseThrow().minInsync()));
+        }
         return new PlanStep(
                 action,
                 targets,
-                action.needs(Action.Need.TOPIC)
-                        ? (random.nextBoolean() ? possible.getFirst() : any(possible)).name()
-                        : "",
-                action.choices().isEmpty() ? "" : any(action.choices()),
+                topic.map(PlanTopic::name).orElse(""),
+                value,
                 manner == PlanStep.Manner.BACKGROUND && !action.canRunInBackground() ? PlanStep.Manner.ONCE : manner,
-                any(PAUSES) + (startsNode ? 5 : 0));
+                action.kind() == Action.Kind.PREPARATION
+                        ? 0
+                        : NEED_TIME.contains(action) ? Math.max(pause, SETTLING_SECONDS) : pause);
+    }
+
+    /** Returns all nodes, mostly with the usual one first. */
+    private List<Integer> candidates() {
+        List<Integer> all = shuffledNodes();
+        if (chance(65)) {
+            Collections.swap(all, 0, all.indexOf(usual));
+        }
+        return all;
+    }
+
+    private List<Integer> nodesBut(int one) {
+        return shuffledNodes().stream().filter(node -> node != one).toList();
     }
 
     private List<Integer> shuffledNodes() {
         return shuffled(IntStream.rangeClosed(1, nodes).boxed().toList());
+    }
+
+    private boolean chance(int percent) {
+        return random.nextInt(100) < percent;
     }
 
     private <T> T any(List<T> all) {

@@ -36,7 +36,12 @@ final class RecordsKept {
         List<FinalState.Position> found = state.find(write.key());
         boolean hasFailedOver = excuses.contains(Excuse.Kind.FAILOVER);
         if (hasFailedOver && state.saved().contains(write.key())) {
-            return Optional.empty();
+            boolean wasPromised = excuses.stream().noneMatch(Excuse.Kind::isDamage)
+                    && seen.excuses().stream().anyMatch(excuse -> excuse.kept().contains(write.key()));
+            return wasPromised && found.isEmpty()
+                    ? Optional.of(
+                            "is missing on the new primary, although the failover has announced only later losses")
+                    : Optional.empty();
         }
         if (found.isEmpty()) {
             if (seen.excuses().stream()

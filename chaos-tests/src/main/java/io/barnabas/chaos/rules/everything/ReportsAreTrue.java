@@ -35,6 +35,7 @@ final class ReportsAreTrue {
         seen.state().ifPresent(state -> {
             findings.checked(state.inSync().size());
             state.failures().forEach(failure -> findings.broken(failure, Place.of("cluster")));
+            state.copies().forEach(copy -> nothingAdded(seen.writes(), copy, findings));
             for (Write write : seen.acknowledged()) {
                 for (FinalState.Position position : state.find(write.key())) {
                     replicated(write, state.inSync().getOrDefault(position.partition(), 0), seen.copies(), findings);
@@ -50,6 +51,14 @@ final class ReportsAreTrue {
         int disks = copies.counts().getOrDefault(write.key(), 0);
         if (disks < inSync && !copies.uploaded().contains(write.key())) {
             write.report(findings, "is on " + disks + " disks, but the ISR has " + inSync + " replicas");
+        }
+    }
+
+    private static void nothingAdded(List<Write> writes, FinalState.Copy copy, Findings findings) {
+        for (Write write : writes) {
+            if (write.isAborted() && copy.records().containsKey(write.key())) {
+                write.report(findings, "was aborted, but is in " + copy.name());
+            }
         }
     }
 

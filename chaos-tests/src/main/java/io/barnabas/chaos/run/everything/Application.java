@@ -15,20 +15,26 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 /** Copies the keys of a topic to another, and commits its offsets in the same transactions. */
 final class Application implements Clients.Client {
 
-    private static final Duration POLL = Duration.ofMillis(300);
+    private static final Duration POLL = Duration.ofMillis(500);
 
     private final PlanTopic topic;
+    private final Ledger ledger;
     private final KafkaConsumer<String, byte[]> consumer;
     private final KafkaProducer<String, byte[]> producer;
     private boolean isInitialized;
 
-    Application(PlanTopic topic, String bootstrap) {
+    Application(PlanTopic topic, String bootstrap, Ledger ledger) {
         this.topic = topic;
+        this.ledger = ledger;
         this.producer = TopicWriter.producer(bootstrap, topic.copies(), "none");
         this.consumer = LogReader.consumer(
                 bootstrap,
                 true,
                 Map.of("group.id", topic.copies(), "session.timeout.ms", 6_000, "heartbeat.interval.ms", 1_000));
+    }
+
+    static String name(PlanTopic topic) {
+        return "the application of " + topic.name();
     }
 
     @Override
@@ -40,6 +46,7 @@ final class Application implements Clients.Client {
         }
         ConsumerRecords<String, byte[]> input = consumer.poll(POLL);
         if (!input.isEmpty()) {
+            long sentMs = ledger.nowMs();
             producer.beginTransaction();
             for (ConsumerRecord<String, byte[]> record : input) {
                 var _ = producer.send(
@@ -47,6 +54,7 @@ final class Application implements Clients.Client {
             }
             producer.sendOffsetsToTransaction(input.nextOffsets(), consumer.groupMetadata());
             producer.commitTransaction();
+            ledger.progressMs.put(name(topic), sentMs);
             Thread.sleep(POLL);
         }
     }

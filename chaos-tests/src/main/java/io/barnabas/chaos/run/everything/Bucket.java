@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +39,7 @@ record Bucket(Path directory) {
         }
     }
 
-    /** Returns the keys of the records in all objects. Nodes must not be running. */
+    /** Returns the keys of the records in all objects. */
     Set<String> keys() {
         Set<String> keys = new HashSet<>();
         for (Path place : List.of(directory, unmounted().toPath())) {
@@ -59,6 +60,8 @@ record Bucket(Path directory) {
             }
         } catch (KafkaException e) {
             // The batches are followed by the object's footer.
+        } catch (NoSuchFileException e) {
+            // A node has just deleted the object.
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + object, e);
         }

@@ -2,18 +2,23 @@ package io.barnabas.chaos.run.everything;
 
 import io.barnabas.chaos.rules.everything.PlanTopic;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.net.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.RetriableException;
 
 /** The clients that run during a plan. They are restarted only after an error, as an application would be, or by the operator. */
 final class Clients implements AutoCloseable {
@@ -35,18 +40,24 @@ final class Clients implements AutoCloseable {
         PRODUCER,
         /** Keeps running beside the new producer after a failover. */
         FORGOTTEN_PRODUCER,
+        APPLICATION,
+        SCHEMA_WRITER,
         QUEUE_WORKER,
-        OTHER
+        END_OFFSET_READER
     }
 
     private static final Duration RESTART_PAUSE = Duration.ofMillis(500);
-    private static final Duration FIRST_WRITE = Duration.ofSeconds(90);
+    private static final Duration PROGRESS = Duration.ofSeconds(90);
+
+    /** The errors, other than timeouts, after which a client of a healthy cluster must work. */
+    private static final int MAX_RESTARTS = 5;
 
     private final RandomPlan plan;
     private final Clusters clusters;
     private final BootstrapName name;
     private final SplittableRandom seeds;
     private final List<Runner> runners = new ArrayList<>();
+    private volatile boolean arePaused;
 
     Clients(RandomPlan plan, Clusters clusters) throws IOException {
         this.plan = plan;
@@ -58,12 +69,22 @@ final class Clients implements AutoCloseable {
     /** Returns the settings of all clients, with timeouts that are shorter than a fault. */
     static Map<String, Object> settings(String bootstrap, Map<String, Object> more) {
         Map<String, Object> settings = new HashMap<>(Map.of(
-                "bootstrap.servers", bootstrap,
-                "request.timeout.ms", 4_000,
-                "socket.connection.setup.timeout.ms", 1_000,
-                "socket.connection.setup.timeout.max.ms", 2_000,
-                "metadata.max.age.ms", 2_000,
-                "enable.metrics.push", false));
+                "bootstrap.servers",
+                bootstrap,
+                "request.timeout.ms",
+                4_000,
+                "socket.connection.setup.timeout.ms",
+                1_000,
+                "socket.connection.setup.timeout.max.ms",
+                2_000,
+                "metadata.max.age.ms",
+                3_000,
+                "retry.backoff.ms",
+                250,
+                "reconnect.backoff.ms",
+                250,
+                "enable.metrics.push",
+                false));
         settings.putAll(more);
         return settings;
     }
@@ -73,18 +94,25 @@ final class Clients implements AutoCloseable {
         addProducers();
         for (PlanTopic topic : plan.topics()) {
             if (topic.has(PlanTopic.Feature.APPLICATION)) {
-                runners.add(new Runner(Role.OTHER, () -> new Application(topic, primary())));
+                runners.add(new Runner(
+                        Role.APPLICATION, Application.name(topic), () -> new Application(topic, primary(), ledger)));
             }
             if (topic.has(PlanTopic.Feature.QUEUE)) {
                 Set<String> taken = ledger.taken(topic.name());
-                runners.add(new Runner(Role.QUEUE_WORKER, () -> new QueueWorker(topic, primary(), taken)));
+                runners.add(
+                        new Runner(Role.QUEUE_WORKER, topic.queue(), () -> new QueueWorker(topic, primary(), taken)));
             }
         }
-        runners.add(new Runner(Role.OTHER, () -> new EndOffsetReader(plan, primary(), ledger)));
+        runners.add(new Runner(
+                Role.END_OFFSET_READER,
+                "the reader of end offsets",
+                () -> new EndOffsetReader(plan, primary(), ledger)));
         if (plan.has(RandomPlan.Feature.SCHEMAS)) {
             SplittableRandom random = seeds.split();
             runners.add(new Runner(
-                    Role.OTHER, () -> new SchemaWriter(clusters.primary().cluster(), ledger, random)));
+                    Role.SCHEMA_WRITER,
+                    SchemaWriter.NAME,
+                    () -> new SchemaWriter(clusters.primary().cluster(), ledger, random)));
         }
         resume();
     }
@@ -94,7 +122,9 @@ final class Clients implements AutoCloseable {
         for (PlanTopic topic : plan.topics()) {
             SplittableRandom random = seeds.split();
             runners.add(new Runner(
-                    Role.PRODUCER, () -> new TopicWriter(plan, topic, bootstrap, clusters.ledger(), random)));
+                    Role.PRODUCER,
+                    TopicWriter.name(topic),
+                    () -> new TopicWriter(plan, topic, bootstrap, clusters.ledger(), random)));
         }
     }
 
@@ -107,17 +137,28 @@ final class Clients implements AutoCloseable {
         return clusters.primary().cluster().bootstrap();
     }
 
-    /** Waits until each topic's producer has a new acknowledgement, and returns the topics without one. */
-    List<String> awaitWrites() throws InterruptedException {
+    /** Closes all clients, or starts them again, without waiting for them. */
+    void setPaused(boolean paused) {
+        arePaused = paused;
+    }
+
+    /** Waits until a new request of each of these clients has succeeded, and returns a sentence for each that does not work. */
+    List<String> awaitProgress(Role... roles) throws InterruptedException {
         Ledger ledger = clusters.ledger();
         long sinceMs = ledger.nowMs();
-        List<String> waiting =
-                new ArrayList<>(plan.topics().stream().map(PlanTopic::name).toList());
-        ledger.await(FIRST_WRITE, () -> {
-            waiting.removeIf(topic -> ledger.acknowledged(topic).anyMatch(write -> write.sentMs() >= sinceMs));
-            return waiting.isEmpty();
-        });
-        return waiting;
+        List<Runner> all = with(roles);
+        all.forEach(runner -> runner.errors.clear());
+        Predicate<Runner> hasFailed = runner -> runner.errors.size() > MAX_RESTARTS;
+        Predicate<Runner> isWaiting = runner -> ledger.progressMs.getOrDefault(runner.client, -1L) < sinceMs;
+        ledger.await(PROGRESS, () -> all.stream().noneMatch(isWaiting.and(hasFailed.negate())));
+        return all.stream()
+                .filter(isWaiting.or(hasFailed))
+                .map(runner -> runner.client + " does not work"
+                        + runner.errors.stream()
+                                .reduce((_, last) -> last)
+                                .map(last -> " after " + runner.errors.size() + " restarts: " + last)
+                                .orElse(""))
+                .toList();
     }
 
     /** Moves the clients to the new primary, without waiting for them. */
@@ -125,7 +166,7 @@ final class Clients implements AutoCloseable {
         if (forgetsProducers) {
             with(Role.PRODUCER).forEach(runner -> runner.role = Role.FORGOTTEN_PRODUCER);
         }
-        with(Role.PRODUCER, Role.QUEUE_WORKER, Role.OTHER).forEach(runner -> runner.mustRestart = true);
+        runners.forEach(runner -> runner.mustRestart = runner.role != Role.FORGOTTEN_PRODUCER);
         if (forgetsProducers) {
             addProducers();
             resume();
@@ -164,15 +205,18 @@ final class Clients implements AutoCloseable {
     }
 
     /** Keeps one client running. */
-    private static final class Runner {
+    private final class Runner {
 
+        final String client;
         final Supplier<Client> clients;
+        final Collection<String> errors = new ConcurrentLinkedQueue<>();
         Role role;
         volatile boolean mustStop = true;
         volatile boolean mustRestart;
         CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
 
-        Runner(Role role, Supplier<Client> clients) {
+        Runner(Role role, String client, Supplier<Client> clients) {
+            this.client = client;
             this.role = role;
             this.clients = clients;
         }
@@ -186,12 +230,19 @@ final class Clients implements AutoCloseable {
         void run() {
             try {
                 while (!mustStop) {
+                    if (arePaused) {
+                        Thread.sleep(RESTART_PAUSE);
+                        continue;
+                    }
                     mustRestart = false;
-                    try (Client client = clients.get()) {
-                        while (!mustStop && !mustRestart) {
-                            client.step();
+                    try (Client instance = clients.get()) {
+                        while (!mustStop && !mustRestart && !arePaused) {
+                            instance.step();
                         }
                     } catch (KafkaException | ExecutionException | IllegalStateException e) {
+                        if (!(e instanceof RetriableException || e.getCause() instanceof RetriableException)) {
+                            errors.add(Causes.message(e));
+                        }
                         Thread.sleep(RESTART_PAUSE);
                     }
                 }

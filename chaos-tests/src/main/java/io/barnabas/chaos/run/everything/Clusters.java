@@ -8,8 +8,10 @@ import io.barnabas.chaos.run.Commentary;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -46,11 +48,11 @@ record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger le
     }
 
     /** Ends all faults, and returns whether the clusters have become healthy, with one of them following the other. */
-    boolean heal() throws InterruptedException {
+    boolean heal(Topics topics) throws InterruptedException {
         commentary.say("ending all faults");
         standby.ifPresent(link -> link.isolate(false));
         for (Site site : all()) {
-            if (!new Healing(site, ledger).run()) {
+            if (!new Healing(site, ledger, topics).run()) {
                 return false;
             }
         }
@@ -73,6 +75,16 @@ record Clusters(Site first, Optional<Standby> standby, Path directory, Ledger le
                 elsewhere,
                 first.disks().reduced(),
                 first.disks().destroyed());
+    }
+
+    /** Returns the producer ids with which each key is stored, after {@link #countCopies}. */
+    Map<String, Set<Long>> producerIds() {
+        Map<String, Set<Long>> ids = new HashMap<>();
+        all().forEach(site -> site.disks()
+                .producerIds()
+                .forEach((key, some) ->
+                        ids.computeIfAbsent(key, _ -> new HashSet<>()).addAll(some)));
+        return ids;
     }
 
     Observations.Processes processes() {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,6 +30,8 @@ final class Disks {
 
     private final Set<String> destroyed = new HashSet<>();
     private final Set<Integer> changed = new TreeSet<>();
+    private final Set<Integer> withoutMetadata = new TreeSet<>();
+    private final Map<String, Set<Long>> producerIds = new HashMap<>();
 
     Disks(ChaosCluster cluster) {
         this.cluster = cluster;
@@ -37,6 +40,11 @@ final class Disks {
     /** Whether the operator has ever replaced or damaged the node's disk. */
     boolean wasChanged(int node) {
         return changed.contains(node);
+    }
+
+    /** Returns the nodes whose metadata the operator has ever removed or replaced. */
+    Set<Integer> withoutMetadata() {
+        return withoutMetadata;
     }
 
     /** Returns the keys of the records that have lost a copy. */
@@ -64,6 +72,7 @@ final class Disks {
     }
 
     void restoreCopy(int node, String name) {
+        withoutMetadata.add(node);
         change(node, () -> {
             cluster.loseDisk(node);
             HostCommand.run(
@@ -76,8 +85,16 @@ final class Disks {
         });
     }
 
+    /** Puts back a node's real disk. The replicas that the node has got meanwhile are lost, even if that disk has older ones. */
+    void restoreRealDisk(int node, String name) {
+        Set<String> removed = keysOn(node);
+        restoreCopy(node, name);
+        taken.computeIfAbsent(node, _ -> new HashSet<>()).addAll(removed);
+    }
+
     /** Replaces the disk by an empty one, which is not formatted. */
     void replace(int node) {
+        withoutMetadata.add(node);
         change(node, () -> cluster.loseDisk(node));
     }
 
@@ -85,6 +102,9 @@ final class Disks {
         Path directory = cluster.node(node).data().resolve(name);
         if (!Files.exists(directory)) {
             return;
+        }
+        if (name.equals("metadata")) {
+            withoutMetadata.add(node);
         }
         if (name.equals("partitions") || name.equals("journal")) {
             change(node, () -> FileTree.delete(directory));
@@ -116,6 +136,16 @@ final class Disks {
         return destroyed;
     }
 
+    /** Notes the producer ids of the records that are on the disks now, before they are replaced or expire. */
+    void noteProducerIds() {
+        cluster.nodes().forEach(node -> keysOn(node.id()));
+    }
+
+    /** Returns the producer ids with which each key was stored when a disk was read. */
+    Map<String, Set<Long>> producerIds() {
+        return producerIds;
+    }
+
     /** Returns the number of disks that have each key. */
     Map<String, Integer> count() {
         Map<String, Integer> counts = new HashMap<>();
@@ -127,6 +157,17 @@ final class Disks {
     Set<String> keysInReplicas(int node) {
         Set<String> keys = new HashSet<>();
         read(cluster.node(node).data(), keys);
+        return keys;
+    }
+
+    /** Returns the keys in the segments of a node, which may run, without those that are set aside. */
+    Set<String> keysInSegments(int node) {
+        Set<String> keys = new HashSet<>();
+        forEachFile(cluster.node(node).data().resolve("partitions").toFile(), ".log", segment -> {
+            if (!segment.toString().contains(".aside/")) {
+                read(segment, keys);
+            }
+        });
         return keys;
     }
 
@@ -152,11 +193,18 @@ final class Disks {
         }
     }
 
-    private static void read(Path logs, Set<String> keys) {
+    private void read(Path logs, Set<String> keys) {
+        AtomicLong producer = new AtomicLong();
         try {
             OfflineLogs.at(logs).dump(true, 0, Long.MAX_VALUE, (kind, fields) -> {
+                if (kind.equals("batch") && fields.get("producer") instanceof Long id) {
+                    producer.set(id);
+                }
                 if (kind.equals("record") && fields.get("key") instanceof String key) {
                     keys.add(key);
+                    if (producer.get() >= 0) {
+                        producerIds.computeIfAbsent(key, _ -> new HashSet<>()).add(producer.get());
+                    }
                 }
             });
         } catch (IOException e) {

@@ -17,8 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Asks for the end offsets of the partitions with which the topics were created. */
 final class EndOffsetReader implements Clients.Client {
 
-    private static final Duration PAUSE = Duration.ofMillis(300);
-    private static final int TIMEOUT_MS = 1_500;
+    private static final Duration PAUSE = Duration.ofMillis(700);
 
     private final Map<TopicPartition, OffsetSpec> request = new HashMap<>();
     private final Ledger ledger;
@@ -37,7 +36,8 @@ final class EndOffsetReader implements Clients.Client {
     @Override
     public void step() throws InterruptedException {
         long askedMs = ledger.nowMs();
-        ListOffsetsResult answers = admin.listOffsets(request, new ListOffsetsOptions().timeoutMs(TIMEOUT_MS));
+        ListOffsetsResult answers =
+                admin.listOffsets(request, new ListOffsetsOptions().timeoutMs(EndOffset.TIMEOUT_MS));
         for (TopicPartition partition : request.keySet()) {
             try {
                 var end = answers.partitionResult(partition).get();

@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run.everything;
 
+import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.Answers;
 import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.FinalState;
@@ -10,14 +11,12 @@ import io.barnabas.net.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -25,8 +24,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -36,6 +33,7 @@ final class FinalReader {
     /** The session of a share consumer that has not left its group lasts for 45 s, and its locks for 15 s. */
     private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(90);
 
+    private static final Duration STANDBY_TIMEOUT = Duration.ofSeconds(90);
     private static final int REGISTRY_ATTEMPTS = 8;
 
     private final RandomPlan plan;
@@ -57,21 +55,29 @@ final class FinalReader {
         this.ledger = clusters.ledger();
         this.isCommitted = !ledger.hasDamage();
         this.names = plan.topics().stream()
-                .flatMap(topic -> Stream.of(topic.name(), topic.copies()))
+                .flatMap(topic -> Stream.of(topic.name(), topic.copies(), PassingClients.NEW_TOPIC))
                 .collect(Collectors.toSet());
     }
 
     FinalState read(Clients clients) throws InterruptedException {
-        clients.awaitWrites()
-                .forEach(topic -> failures.add("the running producer of " + topic + " gets no acknowledgement"));
-        clients.stop(Clients.Role.PRODUCER, Clients.Role.OTHER);
+        clients.setPaused(false);
+        failures.addAll(clients.awaitProgress(Clients.Role.PRODUCER, Clients.Role.SCHEMA_WRITER));
+        if (isCommitted && failures.isEmpty()) {
+            failures.addAll(clients.awaitProgress(Clients.Role.APPLICATION));
+        }
+        clients.stop(
+                Clients.Role.PRODUCER,
+                Clients.Role.APPLICATION,
+                Clients.Role.SCHEMA_WRITER,
+                Clients.Role.END_OFFSET_READER);
         Map<TopicPartition, Integer> inSync = Map.of();
-        try (LogReader reader = new LogReader(clusters.primary(), isCommitted)) {
+        try (LogReader reader = new LogReader(clusters.primary(), ledger, isCommitted)) {
             try {
-                write(reader.inSync(names::contains).keySet());
+                failures.addAll(new PassingClients(plan, clusters).writeToAll(names::contains));
                 readPositions(reader.admin());
                 readSaved();
                 failures.addAll(reader.read(names::contains, scheduled(), LogReader.TIMEOUT));
+                new Operations(plan, clusters).get(plan.topics().getFirst().name(), isCommitted);
                 readSchemas();
                 if (isCommitted) {
                     awaitQueues(reader.records().keySet());
@@ -86,28 +92,6 @@ final class FinalReader {
         }
     }
 
-    private void write(Set<TopicPartition> partitions) {
-        Collection<String> errors = new ConcurrentLinkedQueue<>();
-        try (KafkaProducer<String, byte[]> producer =
-                TopicWriter.producer(clusters.primary().cluster().bootstrap(), "", plan.codec())) {
-            for (TopicPartition partition : partitions) {
-                String key = ledger.newKey();
-                long sentMs = ledger.nowMs();
-                var _ = producer.send(
-                        new ProducerRecord<>(partition.topic(), partition.partition(), key, new byte[1]),
-                        (stored, error) -> {
-                            if (error == null) {
-                                ledger.writes.add(new Write(
-                                        key, partition.topic(), partition.partition(), stored.offset(), sentMs, false));
-                            } else {
-                                errors.add("a write to " + partition + " fails: " + error);
-                            }
-                        });
-            }
-        }
-        failures.addAll(errors);
-    }
-
     private void readPositions(Admin admin) throws InterruptedException, ExecutionException {
         for (PlanTopic topic : isCommitted ? plan.topicsWith(PlanTopic.Feature.APPLICATION) : List.<PlanTopic>of()) {
             admin.listConsumerGroupOffsets(topic.copies(), new ListConsumerGroupOffsetsOptions().requireStable(true))
@@ -119,7 +103,7 @@ final class FinalReader {
 
     private void readSaved() throws InterruptedException, ExecutionException {
         if (clusters.hasFailedOver()) {
-            try (LogReader reader = new LogReader(clusters.first(), false)) {
+            try (LogReader reader = new LogReader(clusters.first(), ledger, false)) {
                 failures.addAll(reader.read(topic -> topic.startsWith("lost."), Set.of(), LogReader.TIMEOUT));
                 saved.addAll(reader.records().keySet());
             }
@@ -171,16 +155,19 @@ final class FinalReader {
     }
 
     private void readRestored() throws InterruptedException, ExecutionException {
-        for (var restored : ledger.restored.entrySet()) {
-            String original = restored.getValue();
+        for (Ledger.Restored restored : ledger.restored) {
+            String original = restored.original();
             // After a failover or a deletion, the backup may be that of another log.
             if (clusters.hasFailedOver() || isDeleted(original)) {
                 continue;
             }
-            try (LogReader reader = new LogReader(clusters.primary(), false)) {
-                failures.addAll(reader.read(restored.getKey()::equals, Set.of(), LogReader.TIMEOUT));
-                if (reader.ends().isEmpty()) {
-                    failures.add("the restored topic " + restored.getKey() + " does not exist");
+            try (LogReader reader = new LogReader(clusters.primary(), ledger, true)) {
+                failures.addAll(reader.read(restored.name()::equals, Set.of(), LogReader.TIMEOUT));
+                if (reader.ends().isEmpty()
+                        || reader.ends().size() != restored.ends().size()) {
+                    failures.add("the restored topic " + restored.name() + " has "
+                            + reader.ends().size() + " partitions, but the restore has listed "
+                            + restored.ends().size());
                 }
                 UnaryOperator<TopicPartition> renamed =
                         partition -> new TopicPartition(original, partition.partition());
@@ -192,11 +179,7 @@ final class FinalReader {
                                         .map(place -> new FinalState.Position(
                                                 renamed.apply(place.partition()), place.offset()))
                                         .toList()));
-                copies.add(new FinalState.Copy(
-                        restored.getKey(),
-                        records,
-                        reader.ends().entrySet().stream()
-                                .collect(Collectors.toMap(end -> renamed.apply(end.getKey()), Map.Entry::getValue))));
+                copies.add(new FinalState.Copy(restored.name(), records, restored.ends()));
             }
         }
     }
@@ -207,29 +190,35 @@ final class FinalReader {
                         excuse.kind() == Excuse.Kind.DELETED && excuse.topic().equals(topic));
     }
 
-    /** Reads the standby if its link is current. A deletion or an expiry may leave a problem that only the operator can judge. */
+    /** Compares the standby. A deletion or an expiry may leave its topic with a problem that only the operator can judge. */
     private void readStandby(LogReader primary) throws InterruptedException, ExecutionException {
         if (clusters.standby().isEmpty()) {
             return;
         }
         Standby standby = clusters.standby().get();
-        boolean mayHaveProblem = names.stream().anyMatch(this::isDeleted)
-                || !plan.topicsWith(PlanTopic.Feature.RETENTION).isEmpty();
-        if (!standby.awaitCurrent(mayHaveProblem)) {
-            if (!mayHaveProblem) {
-                ledger.unresolved.add(standby.lastOutput());
-            }
+        if (plan.has(Action.WRITE_TO_STANDBY) && !standby.hasFailedOver()) {
+            standby.resolveConflict(PassingClients.NEW_TOPIC);
+        }
+        Set<String> doubtful = plan.topics().stream()
+                .filter(topic -> topic.has(PlanTopic.Feature.RETENTION) || isDeleted(topic.name()))
+                .map(PlanTopic::name)
+                .collect(Collectors.toSet());
+        boolean isCurrent = standby.awaitCurrent(!doubtful.isEmpty());
+        if (!isCurrent && (doubtful.isEmpty() || !standby.hasProblems())) {
+            ledger.unresolved.add(standby.lastOutput());
             return;
         }
-        Set<String> expected = keysWithoutExcuse(write -> primary.records().containsKey(write.key()));
-        try (LogReader reader = new LogReader(standby.follower(), true)) {
-            failures.addAll(reader.read(names::contains, expected, Standby.MAX_LAG.multipliedBy(3)));
+        Predicate<String> compared = topic -> names.contains(topic) && (isCurrent || !doubtful.contains(topic));
+        Set<String> expected = keysWithoutExcuse(
+                write -> compared.test(write.topic()) && primary.records().containsKey(write.key()));
+        try (LogReader reader = new LogReader(standby.follower(), ledger, true)) {
+            failures.addAll(reader.read(compared, expected, STANDBY_TIMEOUT));
+            Map<TopicPartition, Long> ends = new HashMap<>(primary.ends());
             // A link that lacks records after that time must have stopped calling itself current.
-            if (reader.records().keySet().containsAll(expected) || standby.isCurrent()) {
-                copies.add(new FinalState.Copy("the standby", reader.records(), primary.ends()));
-            } else if (!mayHaveProblem) {
-                ledger.unresolved.add(standby.lastOutput());
+            if (!isCurrent || (!reader.records().keySet().containsAll(expected) && !standby.isCurrent())) {
+                ends.keySet().removeIf(partition -> doubtful.contains(partition.topic()));
             }
+            copies.add(new FinalState.Copy("the standby", reader.records(), ends));
         }
     }
 }

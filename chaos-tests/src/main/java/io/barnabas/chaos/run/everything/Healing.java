@@ -1,16 +1,24 @@
 package io.barnabas.chaos.run.everything;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.chaos.rules.everything.Answers;
 import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.PlanStep;
-import java.io.IOException;
+import io.barnabas.chaos.rules.everything.RandomPlan;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Node;
 
 /** Ends all faults, and follows the advice of {@code status} until it exits with 0. For one thread. */
 final class Healing {
@@ -21,23 +29,28 @@ final class Healing {
     private static final long ADVICE_AFTER_MS = 10_000;
 
     private static final long NO_QUORUM_MS = 45_000;
-    private static final long START_MS = 20_000;
+
+    /** The sides of a split cluster try to reach each other every 10 s. */
+    private static final long AGREEMENT_MS = 25_000;
+
+    private static final int VIEW_TIMEOUT_MS = 5_000;
     private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Pattern OTHER_TOPIC = Pattern.compile("again with (--topic [^,]+),");
     private static final Pattern ADVICE = Pattern.compile("'barnabas ([^']+)'");
 
     /** Commands that change nothing, or that the operator would have to complete. */
     private static final Pattern NO_REMEDY =
             Pattern.compile("(\\S+ )?(status|list|describe|export|start)\\b.*|node decommission|partition move");
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final Site site;
     private final Ledger ledger;
+    private final Topics topics;
     private final Machines machines;
     private final Set<Integer> members;
     private boolean hasRecoveredQuorum;
 
-    Healing(Site site, Ledger ledger) {
+    Healing(Site site, Ledger ledger, Topics topics) {
+        this.topics = topics;
         this.site = site;
         this.ledger = ledger;
         this.machines = site.machines();
@@ -51,34 +64,80 @@ final class Healing {
             machines.reconnect(node);
             machines.thaw(node);
             site.cluster().clock(node).shift(Duration.ZERO);
-            site.cluster().node(node).freeDisk();
+            machines.freeDisk(node);
         }
         startAll();
+        if (site.recoveries().hasRecovered()) {
+            confirmOneCluster();
+        }
         if (site.recoveries().rejoinOthers()) {
             startAll();
         }
         boolean isHealthy = followStatus();
+        if (isHealthy) {
+            topics.correctSettings();
+            confirmOneCluster();
+            site.recoveries().abortTransactions();
+        }
         site.recoveries().noteEndOfHistories();
         return isHealthy;
     }
 
     private void startAll() throws InterruptedException {
         members.forEach(machines::start);
-        long deadlineMs = nowMs() + START_MS;
-        while (nowMs() < deadlineMs
-                && members.stream().map(site.cluster()::node).anyMatch(node -> node.isRunning() && !node.serves())) {
-            Thread.sleep(Duration.ofMillis(500));
+        machines.awaitServing(members);
+    }
+
+    /** Notes it if {@code status} goes on exiting with 0 while the nodes serve as separate clusters. */
+    private void confirmOneCluster() throws InterruptedException {
+        long deadlineMs = nowMs() + AGREEMENT_MS;
+        Set<Set<Integer>> views = views();
+        while (views.size() > 1 && nowMs() < deadlineMs) {
+            Thread.sleep(PAUSE);
+            views = views();
+        }
+        for (int node : views.size() > 1 ? machines.installed() : Set.<Integer>of()) {
+            if (site.cluster().node(node).serves()
+                    && site.terminal()
+                                    .runAt(node, "status", Terminal.Wait.USUAL)
+                                    .exit()
+                            == 0) {
+                ledger.successes.add(
+                        new Answers.Success("status at node " + node + ", with the separate clusters " + views, false));
+                return;
+            }
         }
     }
 
+    /** Returns the different lists of nodes that clients get from the nodes that serve. */
+    private Set<Set<Integer>> views() throws InterruptedException {
+        Set<Set<Integer>> views = new HashSet<>();
+        for (int node : machines.installed()) {
+            if (site.cluster().node(node).serves()) {
+                try (Admin admin = Admin.create(Clients.settings(
+                        site.cluster().address(node), Map.of("default.api.timeout.ms", VIEW_TIMEOUT_MS)))) {
+                    views.add(admin.describeCluster().nodes().get().stream()
+                            .map(Node::id)
+                            .collect(Collectors.toSet()));
+                } catch (ExecutionException e) {
+                    // No answer is no wrong answer.
+                }
+            }
+        }
+        return views;
+    }
+
     private boolean followStatus() throws InterruptedException {
-        long deadlineMs = nowMs() + TIMEOUT_MS;
+        // An unfinished recovery waits for throttled copies until they have stalled, and no setting can be changed
+        // meanwhile.
+        boolean mayWait = ledger.hasSlowCopies.get() && site.recoveries().hasRecovered();
+        long deadlineMs = nowMs() + TIMEOUT_MS * (mayWait ? 2 : 1);
         String lastStatus = "";
         List<String> problems = List.of();
         long sinceMs = nowMs();
         while (nowMs() < deadlineMs) {
             Terminal.Result status = site.terminal().run("status --output json", Terminal.Wait.USUAL);
-            JsonNode findings = findings(status.output());
+            JsonNode findings = status.json().path("findings");
             lastStatus =
                     findings.isEmpty() ? status.output().strip() : String.join(" ", findings.findValuesAsText("text"));
             if (status.exit() == 0) {
@@ -88,6 +147,9 @@ final class Healing {
             boolean hasQuorum = !kinds.isEmpty() && !kinds.contains("no_quorum");
             List<String> current = hasQuorum ? kinds : List.of();
             if (!current.equals(problems)) {
+                if (problems.isEmpty()) {
+                    topics.correctSettings();
+                }
                 problems = current;
                 sinceMs = nowMs();
             } else if (nowMs() - sinceMs >= (hasQuorum ? ADVICE_AFTER_MS : NO_QUORUM_MS)) {
@@ -105,16 +167,9 @@ final class Healing {
         return false;
     }
 
-    private static JsonNode findings(String output) {
-        try {
-            return JSON.readTree(output.substring(Math.max(0, output.indexOf('{'))))
-                    .path("findings");
-        } catch (IOException e) {
-            return JSON.missingNode();
-        }
-    }
-
     private void follow(JsonNode findings) throws InterruptedException {
+        topics.correctSettings();
+        ledger.expectLoss();
         List<String> commands = findings.findValuesAsText("advice").stream()
                 .flatMap(this::commands)
                 .filter(command -> !NO_REMEDY.matcher(command).matches())
@@ -124,8 +179,15 @@ final class Healing {
             // On a terminal, the operator would type the confirmation.
             String confirmed =
                     command.matches("(partition re|topic alter|quorum confirm).*") ? command + " --yes" : command;
-            site.recoveries()
-                    .noteLosses(site.terminal().run(confirmed, Terminal.Wait.USUAL), Excuse.Kind.ADVISED_RECOVERY);
+            Terminal.Result result = site.terminal().run(confirmed, Terminal.Wait.USUAL);
+            site.recoveries().noteLosses(result, Excuse.Kind.ADVISED_RECOVERY);
+            Matcher option = OTHER_TOPIC.matcher(result.output());
+            if (option.find()) {
+                site.terminal().run(command.replaceFirst("--topic \\S+", option.group(1)), Terminal.Wait.USUAL);
+            }
+            if (command.equals("transaction hanging")) {
+                site.recoveries().abortTransactions();
+            }
         }
     }
 
@@ -137,13 +199,14 @@ final class Healing {
                 : named;
     }
 
-    /** Recovers the quorum once, if voters may have lost their metadata, and returns whether it did. */
+    /** Recovers the quorum once, if most voters may have lost their metadata, and returns whether it did. */
     private boolean recoverQuorum() throws InterruptedException {
-        Optional<Integer> intact =
-                members.stream().filter(node -> !site.disks().wasChanged(node)).findFirst();
-        if (hasRecoveredQuorum
-                || intact.isEmpty()
-                || machines.installed().stream().noneMatch(site.disks()::wasChanged)) {
+        Set<Integer> lost = site.disks().withoutMetadata();
+        Optional<Integer> intact = members.stream()
+                .filter(node -> !lost.contains(node))
+                .min(Comparator.comparing(site.disks()::wasChanged));
+        boolean hasFewerVoters = site.recoveries().hasRecovered() || members.size() < RandomPlan.FIRST_NODES;
+        if (hasRecoveredQuorum || intact.isEmpty() || lost.size() < (hasFewerVoters ? 1 : 2)) {
             return false;
         }
         hasRecoveredQuorum = true;

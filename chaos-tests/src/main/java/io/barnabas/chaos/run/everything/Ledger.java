@@ -6,15 +6,19 @@ import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.Write;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 
 /** Collects the observations of the clients and the operator. For any thread. */
 final class Ledger {
@@ -32,12 +36,35 @@ final class Ledger {
     final Collection<Excuse> excuses = new ConcurrentLinkedQueue<>();
     final Collection<String> unresolved = new ConcurrentLinkedQueue<>();
 
-    /** The topics that a restore has reported as restored, by their new names. */
-    final Map<String, String> restored = new ConcurrentHashMap<>();
+    final Collection<Restored> restored = new ConcurrentLinkedQueue<>();
+
+    /** The time at which each client has sent its last successful request. */
+    final Map<String, Long> progressMs = new ConcurrentHashMap<>();
+
+    /** Whether copies were ever throttled. A recovery can bring that setting back. */
+    final AtomicBoolean hasSlowCopies = new AtomicBoolean();
+
+    /** The hash of each value that is not trivial, by its key. */
+    final Map<String, Integer> valueHashes = new ConcurrentHashMap<>();
+
+    private final AtomicLong firstLossMs = new AtomicLong(Long.MAX_VALUE);
+
+    /** The client that has sent each key. */
+    private final Map<String, String> senders = new ConcurrentHashMap<>();
+
+    private final Map<String, Long> acknowledgedMs = new ConcurrentHashMap<>();
 
     private final Map<String, Set<String>> taken = new ConcurrentHashMap<>();
     private final long beginNs = System.nanoTime();
     private final AtomicLong keys = new AtomicLong();
+    private final AtomicLong producers = new AtomicLong();
+
+    /**
+     * A topic that a restore has reported as restored.
+     *
+     * @param ends the end offsets in its report, by the partitions of the original
+     */
+    record Restored(String name, String original, Map<TopicPartition, Long> ends) {}
 
     long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs);
@@ -55,9 +82,27 @@ final class Ledger {
         return true;
     }
 
-    String newKey() {
+    /** @param sender the producer's transactional id, or a name that no other instance of a producer has */
+    String newKey(String sender) {
         long number = keys.incrementAndGet();
-        return KEY_PREFIXES.get((int) (number % KEY_PREFIXES.size())) + "r" + number;
+        String key = KEY_PREFIXES.get((int) (number % KEY_PREFIXES.size())) + "r" + number;
+        senders.put(key, sender);
+        return key;
+    }
+
+    /** Returns a name for a new instance of a producer without transactions. */
+    String newSender() {
+        return "producer " + producers.incrementAndGet();
+    }
+
+    /** Notes a record that has just been acknowledged, or committed. */
+    void acknowledge(Write write) {
+        acknowledgedMs.put(write.key(), nowMs());
+        writes.add(write);
+    }
+
+    Stream<Write> acknowledgedBefore(long ms) {
+        return writes.stream().filter(write -> acknowledgedMs.getOrDefault(write.key(), Long.MAX_VALUE) < ms);
     }
 
     /** Returns the keys that the topic's share group has received, to which the caller may add. */
@@ -69,24 +114,44 @@ final class Ledger {
         return writes.stream().filter(write -> write.topic().equals(topic) && !write.isAborted());
     }
 
+    /** Notes that the operator is about to do something that may lose records. */
+    void expectLoss() {
+        firstLossMs.accumulateAndGet(nowMs(), Math::min);
+    }
+
     /** Whether a log may have lost its end. Transactions may then be incomplete, or stay open. */
     boolean hasDamage() {
         return excuses.stream().anyMatch(excuse -> excuse.kind().isDamage());
     }
 
-    /** Notes that all clients use the new primary from now on. */
-    void endFailover() {
-        if (excuses.removeIf(excuse -> excuse.kind() == Excuse.Kind.FAILOVER)) {
-            excuses.add(new Excuse(Excuse.Kind.FAILOVER, Excuse.ALL_TOPICS, nowMs()));
+    /** Ends the open excuses of these kinds, since their causes are over. */
+    void endExcuses(Excuse.Kind... kinds) {
+        for (Excuse excuse : List.copyOf(excuses)) {
+            if (List.of(kinds).contains(excuse.kind()) && excuse.untilMs() == Long.MAX_VALUE) {
+                excuses.remove(excuse);
+                excuses.add(new Excuse(excuse.kind(), excuse.topic(), nowMs(), excuse.kept()));
+            }
         }
     }
 
-    Answers answers() {
+    /** @param producerIds the producer ids with which each key is stored */
+    Answers answers(Map<String, Set<Long>> producerIds) {
+        Map<Long, Set<String>> clients = new TreeMap<>();
+        // The scheduler writes a delayed record a second time.
+        writes.stream()
+                .filter(Write::hasOffset)
+                .map(Write::key)
+                .forEach(key -> producerIds
+                        .getOrDefault(key, Set.of())
+                        .forEach(id -> clients.computeIfAbsent(id, _ -> new HashSet<>())
+                                .add(senders.getOrDefault(key, key))));
         return new Answers(
                 List.copyOf(endOffsets),
                 List.copyOf(registrations),
                 List.copyOf(lookups),
                 List.copyOf(successes),
-                taken);
+                taken,
+                clients,
+                firstLossMs.get());
     }
 }

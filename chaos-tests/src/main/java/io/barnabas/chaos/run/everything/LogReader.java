@@ -3,6 +3,7 @@ package io.barnabas.chaos.run.everything;
 import io.barnabas.chaos.rules.everything.FinalState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,12 +28,14 @@ final class LogReader implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofMillis(200);
 
+    private final Ledger ledger;
     private final Admin admin;
     private final KafkaConsumer<String, byte[]> consumer;
     private final Map<String, List<FinalState.Position>> records = new HashMap<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();
 
-    LogReader(Site site, boolean isCommitted) {
+    LogReader(Site site, Ledger ledger, boolean isCommitted) {
+        this.ledger = ledger;
         String bootstrap = site.cluster().bootstrap();
         this.admin =
                 Admin.create(Clients.settings(bootstrap, Map.of("default.api.timeout.ms", (int) TIMEOUT.toMillis())));
@@ -79,7 +82,7 @@ final class LogReader implements AutoCloseable {
     /**
      * Reads the selected topics to their present ends, and on until the expected keys have arrived or the time is over.
      *
-     * @return a sentence for each partition whose end was not reached
+     * @return a sentence for each wrong value, and for each partition whose end was not reached
      */
     List<String> read(Predicate<String> topics, Set<String> expected, Duration timeout)
             throws InterruptedException, ExecutionException {
@@ -93,20 +96,24 @@ final class LogReader implements AutoCloseable {
                 .get()
                 .forEach((partition, end) -> ends.put(partition, end.offset()));
         consumer.assign(unfinished);
+        List<String> failures = new ArrayList<>();
         long deadlineNs = System.nanoTime() + timeout.toNanos();
         while (!(unfinished.isEmpty() && records.keySet().containsAll(expected))
                 && System.nanoTime() - deadlineNs < 0) {
             for (ConsumerRecord<String, byte[]> record : consumer.poll(POLL)) {
+                Integer hash = record.key() == null ? null : ledger.valueHashes.get(record.key());
+                if (hash != null && hash != Arrays.hashCode(record.value())) {
+                    failures.add(record.key() + " has a wrong value in " + record.topic());
+                }
                 records.computeIfAbsent(record.key(), _ -> new ArrayList<>())
                         .add(new FinalState.Position(
                                 new TopicPartition(record.topic(), record.partition()), record.offset()));
             }
             unfinished.removeIf(partition -> consumer.position(partition) >= ends.getOrDefault(partition, 0L));
         }
-        return unfinished.stream()
-                .map(partition -> "a consumer of " + partition + " stays at offset " + consumer.position(partition)
-                        + ", before the end at " + ends.get(partition))
-                .toList();
+        unfinished.forEach(partition -> failures.add("a consumer of " + partition + " stays at offset "
+                + consumer.position(partition) + ", before the end at " + ends.get(partition)));
+        return failures;
     }
 
     @Override

@@ -7,7 +7,9 @@ import io.barnabas.chaos.rules.plan.Link;
 import io.barnabas.chaos.rules.plan.LinkCondition;
 import io.barnabas.chaos.run.Commentary;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -23,7 +25,8 @@ import java.util.TreeSet;
 final class Machines {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
-    private static final int LAST_CHARACTERS = 20_000;
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final Duration STALL = Duration.ofSeconds(4);
 
     private final ChaosCluster cluster;
@@ -33,9 +36,15 @@ final class Machines {
     private final Set<Integer> running = new TreeSet<>();
     private final Set<Integer> frozen = new TreeSet<>();
     private final Set<Integer> disconnected = new TreeSet<>();
+    private final Set<Integer> full = new TreeSet<>();
     private final Set<Integer> retired = new TreeSet<>();
 
-    /** The texts of which one must be in the last lines of a node's log when it ends by itself. */
+    private final Set<Integer> upgraded = new TreeSet<>();
+
+    /** The size of each node's log before its last start. */
+    private final Map<Integer, Long> earlierLogBytes = new HashMap<>();
+
+    /** The texts of which a node must have logged one since its start, when it ends by itself. */
     private final Map<Integer, Set<String>> allowedEnds = new HashMap<>();
 
     private final List<Long> crashesMs = new ArrayList<>();
@@ -72,14 +81,64 @@ final class Machines {
     /** Whether all nodes run, and can reach each other. */
     boolean areWell() {
         noteEnds();
-        return running.equals(installed) && frozen.isEmpty() && disconnected.isEmpty();
+        return running.equals(installed) && areReachable();
     }
 
-    void join() {
+    /** Whether the nodes that run can reach each other. */
+    boolean areReachable() {
+        return frozen.isEmpty() && disconnected.isEmpty();
+    }
+
+    /** Whether the nodes that run can reach each other, and can write. */
+    boolean areUnhindered() {
+        return areReachable() && full.isEmpty();
+    }
+
+    boolean isRetired(int node) {
+        return retired.contains(node);
+    }
+
+    /** Notes that a decommissioned node is a member again. */
+    void reinstate(int node) {
+        retired.remove(node);
+    }
+
+    /** Restarts a node with this release, unless it runs that already. */
+    void upgrade(int node) throws InterruptedException {
+        if (node <= RandomPlan.FIRST_NODES && upgraded.add(node)) {
+            stop(List.of(node));
+            cluster.useThisRelease(node);
+            start(node);
+            awaitServing(Set.of(node));
+        }
+    }
+
+    /** Waits for a while until each of these nodes serves clients, or has ended. */
+    void awaitServing(Set<Integer> nodes) throws InterruptedException {
+        ledger.await(
+                START_TIMEOUT,
+                () -> nodes.stream().map(cluster::node).noneMatch(node -> node.isRunning() && !node.serves()));
+    }
+
+    /** Waits for a while until a node accepts connections from other nodes, which it does without a quorum too. */
+    void awaitListening(int node) throws InterruptedException {
+        ledger.await(START_TIMEOUT, () -> {
+            try (Socket socket = new Socket()) {
+                socket.connect(cluster.listener(node, 1), CONNECT_TIMEOUT_MS);
+                return true;
+            } catch (IOException e) {
+                return !cluster.node(node).isRunning();
+            }
+        });
+    }
+
+    void join() throws InterruptedException {
         if (installed.size() < RandomPlan.MAX_NODES) {
+            cluster.useThisRelease(RandomPlan.MAX_NODES);
             int node = cluster.add();
             installed.add(node);
             start(node);
+            awaitServing(Set.of(node));
         }
     }
 
@@ -87,13 +146,15 @@ final class Machines {
         noteEnds();
         if (running.add(node)) {
             starts++;
+            earlierLogBytes.put(node, cluster.node(node).log().toFile().length());
             cluster.node(node).start();
         }
     }
 
-    void startOnEmptyDisk(int node) {
+    void startOnEmptyDisk(int node) throws InterruptedException {
         cluster.startOnEmptyDisk(node);
         start(node);
+        awaitServing(Set.of(node));
     }
 
     void kill(int node) {
@@ -137,7 +198,13 @@ final class Machines {
 
     void fillDisk(int node) {
         allowEnd(node, "No space left on device");
+        full.add(node);
         cluster.node(node).fillDisk();
+    }
+
+    void freeDisk(int node) {
+        full.remove(node);
+        cluster.node(node).freeDisk();
     }
 
     void stallDisk(int node) throws InterruptedException {
@@ -164,13 +231,16 @@ final class Machines {
         allowedEnds.computeIfAbsent(node, _ -> new HashSet<>()).add(reason);
     }
 
+    void forbidEnd(int node, String reason) {
+        allowedEnds.getOrDefault(node, new HashSet<>()).remove(reason);
+    }
+
     /** Notes the nodes that have ended by themselves. */
     void noteEnds() {
         for (int node : List.copyOf(running)) {
             if (!cluster.node(node).isRunning()) {
                 running.remove(node);
-                String log = log(node);
-                String last = log.substring(Math.max(0, log.length() - LAST_CHARACTERS));
+                String last = log(node, earlierLogBytes.getOrDefault(node, 0L));
                 String end = "node " + node + " has ended: "
                         + last.lines()
                                 .filter(line -> line.contains(" ERROR ") || line.startsWith("barnabas:"))
@@ -187,14 +257,15 @@ final class Machines {
         noteEnds();
         List<String> all = new ArrayList<>(failures);
         installed.stream()
-                .filter(node -> log(node).contains("java.lang.OutOfMemoryError"))
+                .filter(node -> log(node, 0).contains("java.lang.OutOfMemoryError"))
                 .forEach(node -> all.add("node " + node + " ran out of memory"));
         return new Observations.Processes(starts, crashesMs, all);
     }
 
-    private String log(int node) {
-        try {
-            return new String(Files.readAllBytes(cluster.node(node).log()), StandardCharsets.UTF_8);
+    private String log(int node, long from) {
+        try (InputStream in = Files.newInputStream(cluster.node(node).log())) {
+            in.skipNBytes(from);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the log of node " + node, e);
         }

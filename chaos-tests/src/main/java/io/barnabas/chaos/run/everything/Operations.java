@@ -1,5 +1,6 @@
 package io.barnabas.chaos.run.everything;
 
+import io.barnabas.chaos.rules.everything.Action;
 import io.barnabas.chaos.rules.everything.Answers;
 import io.barnabas.chaos.rules.everything.FinalState;
 import io.barnabas.chaos.rules.everything.PlanStep;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -27,6 +29,7 @@ import org.apache.kafka.common.TopicPartition;
 final class Operations {
 
     private static final Duration CONFIRMATION = Duration.ofSeconds(10);
+    private static final Duration UPGRADE = Duration.ofSeconds(90);
     private static final Pattern FOUND = Pattern.compile("(?m)^at:(\\d+):(\\d+)");
 
     private final RandomPlan plan;
@@ -47,14 +50,14 @@ final class Operations {
 
     void move(PlanStep step) throws InterruptedException {
         String nodes = step.nodes().stream().map(String::valueOf).collect(Collectors.joining(","));
-        String command = "partition move " + step.topic() + ":0 --yes --to " + nodes;
+        String command = "partition move " + step.topic() + " --yes --to " + nodes;
         // The balancer may move the partition again at once.
         if (succeeds(first, step, command) && plan.balanceMode().equals("off")) {
             confirm(
                     first,
                     command,
                     step.topic(),
-                    replicas -> replicas.getFirst().equals(Set.copyOf(step.nodes())));
+                    replicas -> replicas.stream().allMatch(Set.copyOf(step.nodes())::equals));
         }
     }
 
@@ -98,6 +101,43 @@ final class Operations {
         }
     }
 
+    /** Empties a decommissioned node, and lets it join again as the manual says. */
+    void reuse(int node) throws InterruptedException {
+        Machines machines = first.machines();
+        if (!machines.isRetired(node) || !machines.areReachable()) {
+            return;
+        }
+        machines.stop(List.of(node));
+        first.disks().replace(node);
+        for (int other : machines.members()) {
+            String command = "quorum format --join " + first.cluster().address(other);
+            if (first.cluster().node(other).serves()
+                    && first.terminal()
+                                    .runOn(node, command, Terminal.Wait.USUAL)
+                                    .exit()
+                            == 0) {
+                machines.reinstate(node);
+                machines.start(node);
+                return;
+            }
+        }
+    }
+
+    void finishUpgrade(PlanStep step) throws InterruptedException {
+        for (int node : first.machines().installed()) {
+            first.machines().upgrade(node);
+        }
+        long deadlineMs = ledger.nowMs() + UPGRADE.toMillis();
+        for (PlanStep.Manner manner = step.manner();
+                !first.terminal().succeeds("upgrade finish --yes", manner);
+                manner = PlanStep.Manner.ONCE) {
+            if (ledger.nowMs() > deadlineMs) {
+                ledger.unresolved.add("the upgrade cannot be finished");
+                return;
+            }
+        }
+    }
+
     void export(PlanStep step) throws InterruptedException {
         clusters.primary().terminal().succeeds("export --only topics " + exported(), step.manner());
     }
@@ -110,26 +150,31 @@ final class Operations {
         return clusters.directory().resolve("exported.yaml").toAbsolutePath();
     }
 
-    void get(PlanStep step) throws InterruptedException {
+    /**
+     * Looks up the key of the topic's newest record.
+     *
+     * @param isQuiet whether all transactions have ended
+     */
+    void get(String topic, boolean isQuiet) throws InterruptedException {
         Optional<Write> newest =
-                ledger.acknowledged(step.topic()).filter(Write::hasOffset).reduce((_, last) -> last);
+                ledger.acknowledged(topic).filter(Write::hasOffset).reduce((_, last) -> last);
         if (newest.isEmpty()) {
             return;
         }
         Terminal.Result result = clusters.primary()
                 .terminal()
                 .run(
-                        "get --timeout 10s --format at:%p:%o\\n -- " + step.topic() + " "
+                        "get --timeout 10s --format at:%p:%o\\n -- " + topic + " "
                                 + newest.get().key(),
                         Terminal.Wait.USUAL);
         Optional<FinalState.Position> found = FOUND.matcher(result.output())
                 .results()
                 .findFirst()
                 .map(place -> new FinalState.Position(
-                        new TopicPartition(step.topic(), Integer.parseInt(place.group(1))),
-                        Long.parseLong(place.group(2))));
-        // A commit is acknowledged before its markers are written.
-        boolean mayBeHidden = plan.topic(step.topic()).has(PlanTopic.Feature.TRANSACTIONS);
+                        new TopicPartition(topic, Integer.parseInt(place.group(1))), Long.parseLong(place.group(2))));
+        // A search ends at the first open transaction, and a commit is acknowledged before its markers are written.
+        boolean mayBeHidden = !isQuiet
+                && (plan.topic(topic).has(PlanTopic.Feature.TRANSACTIONS) || plan.has(Action.HANG_TRANSACTION));
         if (result.exit() == 0 || (result.exit() == 1 && !mayBeHidden)) {
             ledger.lookups.add(new Answers.Lookup(newest.get(), found));
         }
@@ -138,9 +183,20 @@ final class Operations {
     void restore(PlanStep step) throws InterruptedException {
         Site site = clusters.primary();
         String name = step.topic() + "-restored-" + ledger.nowMs();
-        String command = "restore " + site.bucket().url() + " --topic " + step.topic() + " --as " + name;
-        if (site.terminal().succeeds(command, step.manner())) {
-            ledger.restored.put(name, step.topic());
+        String command = "restore " + site.bucket().url() + " --topic " + step.topic() + " --as " + name
+                + " --config retention.ms=-1";
+        for (Terminal.Wait wait : Terminal.Wait.USUAL.in(step.manner())) {
+            Terminal.Result result = site.terminal().run(command, wait);
+            if (result.exit() == 0) {
+                Map<TopicPartition, Long> ends = Pattern.compile("(?m)^" + name + " +(\\d+) +\\d+ +(\\d+)")
+                        .matcher(result.output())
+                        .results()
+                        .collect(Collectors.toMap(
+                                row -> new TopicPartition(step.topic(), Integer.parseInt(row.group(1))),
+                                row -> Long.parseLong(row.group(2))));
+                ledger.restored.add(new Ledger.Restored(name, step.topic(), ends));
+                return;
+            }
         }
     }
 

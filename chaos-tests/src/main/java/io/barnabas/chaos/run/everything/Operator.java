@@ -26,6 +26,7 @@ final class Operator {
     private final Clients clients;
     private final Topics topics;
     private final Operations operations;
+    private final PassingClients passingClients;
     private final Site site;
     private final ChaosCluster cluster;
     private final Machines machines;
@@ -37,6 +38,7 @@ final class Operator {
         this.clusters = clusters;
         this.topics = topics;
         this.operations = new Operations(plan, clusters);
+        this.passingClients = new PassingClients(plan, clusters);
         this.site = clusters.first();
         this.cluster = site.cluster();
         this.machines = site.machines();
@@ -44,10 +46,21 @@ final class Operator {
     }
 
     void run() throws InterruptedException {
+        boolean mustBeAvailable = !plan.has(RandomPlan.Feature.UPGRADE);
         for (PlanStep step : plan.steps()) {
             clusters.commentary().say(PlanText.line(step));
             carryOut(step);
             Thread.sleep(Duration.ofSeconds(step.pauseSeconds()));
+            mustBeAvailable &= step.action().keepsTopicsAvailable();
+            if (mustBeAvailable) {
+                for (String failure : passingClients.writeToAll(name ->
+                        plan.topics().stream().anyMatch(topic -> topic.name().equals(name)))) {
+                    clusters.ledger()
+                            .unresolved
+                            .add("after '" + PlanText.line(step) + "', without any fault, " + failure);
+                    mustBeAvailable = false;
+                }
+            }
         }
         operations.finish();
     }
@@ -64,11 +77,21 @@ final class Operator {
             case ADD_PARTITIONS -> operations.addPartitions(step);
             case BALANCE -> operations.balance(step);
             case EXPORT -> operations.export(step);
-            case APPLY -> operations.apply(step);
-            case GET -> operations.get(step);
+            case APPLY -> {
+                topics.forgetExtensions();
+                operations.apply(step);
+            }
+            case EXTEND_RETENTION -> topics.extendRetention(step);
+            case SLOW_COPIES -> topics.setCopyRate(true);
+            case FAST_COPIES -> topics.setCopyRate(false);
+            case STOP_CLIENTS -> clients.setPaused(true);
+            case FINISH_UPGRADE -> operations.finishUpgrade(step);
+            case HANG_TRANSACTION -> passingClients.hangTransaction();
+            case WRITE_TO_STANDBY -> passingClients.writeToStandby();
+            case GET -> operations.get(step.topic(), false);
             case RESTORE_TOPIC -> operations.restore(step);
             case RECREATE_TOPIC -> topics.recreate(step);
-            case BURST -> Bursts.run(step.value(), plan, clusters.primary(), clusters.ledger());
+            case BURST -> passingClients.burst(step.value());
             case RECOVER_PARTITIONS -> site.recoveries().recoverPartitions(step.topic(), step.manner());
             case ISOLATE_STANDBY -> standby().isolate(true);
             case RECONNECT_STANDBY -> standby().isolate(false);
@@ -77,6 +100,7 @@ final class Operator {
                 standby().second().machines().start(1);
             }
             case FAIL_OVER, SWITCH_OVER -> {
+                topics.forgetExtensions();
                 if (standby().failOver(step.action() == Action.SWITCH_OVER, step.manner())) {
                     clients.followFailover(step.value().equals("forget-producers"));
                 }
@@ -104,10 +128,12 @@ final class Operator {
         switch (step.action()) {
             case KILL -> machines.kill(node);
             case START -> machines.start(node);
+            case UPGRADE -> machines.upgrade(node);
+            case REUSE_NODE -> operations.reuse(node);
             case FREEZE -> machines.freeze(node);
             case THAW -> machines.thaw(node);
             case FILL_DISK -> machines.fillDisk(node);
-            case FREE_DISK -> cluster.node(node).freeDisk();
+            case FREE_DISK -> machines.freeDisk(node);
             case STALL_DISK -> machines.stallDisk(node);
             case ISOLATE -> machines.disconnect(node, Link.between(Set.of(node), all), new LinkCondition.Cut());
             case CUT_LINK ->
@@ -128,12 +154,13 @@ final class Operator {
             }
             case RETURN_DISK -> restore(node, REAL_DISK);
             case COPY_DISK -> {
-                cluster.node(node).freeDisk();
+                machines.freeDisk(node);
                 machines.freeze(node);
                 disks.takeCopy(node, SNAPSHOT);
                 machines.thaw(node);
             }
             case RESTORE_COPY -> {
+                clusters.ledger().expectLoss();
                 if (restore(node, SNAPSHOT)) {
                     clusters.ledger()
                             .excuses
@@ -142,7 +169,7 @@ final class Operator {
             }
             case LOSE_DIRECTORY -> {
                 machines.cutPower(List.of(node), draw());
-                cluster.node(node).freeDisk();
+                machines.freeDisk(node);
                 disks.loseDirectory(node, step.value());
                 machines.start(node);
             }
@@ -154,14 +181,18 @@ final class Operator {
 
     private void takeDown(int node) {
         machines.kill(node);
-        cluster.node(node).freeDisk();
+        machines.freeDisk(node);
     }
 
     private boolean restore(int node, String copy) {
         boolean exists = disks.hasCopy(node, copy);
         if (exists) {
             takeDown(node);
-            disks.restoreCopy(node, copy);
+            if (copy.equals(REAL_DISK)) {
+                disks.restoreRealDisk(node, copy);
+            } else {
+                disks.restoreCopy(node, copy);
+            }
             machines.start(node);
         }
         return exists;

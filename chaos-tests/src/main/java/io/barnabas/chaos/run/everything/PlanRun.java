@@ -5,10 +5,12 @@ import io.barnabas.chaos.cluster.ClusterPair;
 import io.barnabas.chaos.cluster.NodeClock;
 import io.barnabas.chaos.rules.check.Judgement;
 import io.barnabas.chaos.rules.everything.Action;
+import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.FinalState;
 import io.barnabas.chaos.rules.everything.GeneralChecks;
 import io.barnabas.chaos.rules.everything.Observations;
 import io.barnabas.chaos.rules.everything.RandomPlan;
+import io.barnabas.net.Causes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,19 +18,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
 
 /** Runs one plan on new clusters, and judges it. */
 public final class PlanRun {
 
     private static final int DISK_MB = 512;
     private static final int STANDBY_DISK_MB = 1024;
+    private static final Duration GROWTH = Duration.ofSeconds(90);
+
+    /** The nodes live too briefly, and share too few processors, to gain from the optimizing compiler or a parallel collector. */
+    private static final Map<String, String> QUICK_START =
+            Map.of("BARNABAS_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
 
     private final RandomPlan plan;
     private final Path home;
+    private final Optional<Path> earlier;
     private final Map<String, String> settings;
 
-    private PlanRun(RandomPlan plan, Path home, Map<String, String> more) {
+    private PlanRun(RandomPlan plan, Path home, Optional<Path> earlier, Map<String, String> more) {
+        this.earlier = earlier.filter(_ -> plan.has(RandomPlan.Feature.UPGRADE));
         this.plan = plan;
         this.home = home;
         this.settings = new TreeMap<>(Map.of(
@@ -47,40 +58,84 @@ public final class PlanRun {
      * Runs a plan.
      *
      * @param home the distribution whose nodes and commands are tested
+     * @param earlier the distribution from which a plan may upgrade
      * @param directory a new directory for the logs of nodes and commands
      * @throws IllegalStateException when the host cannot run the plan, or the cluster does not work before the first step
      */
     public static List<Judgement> run(
-            RandomPlan plan, Path home, Path directory, Map<String, String> settings, Consumer<String> tell)
+            RandomPlan plan,
+            Path home,
+            Optional<Path> earlier,
+            Path directory,
+            Map<String, String> settings,
+            Consumer<String> tell)
             throws IOException, InterruptedException {
         if (plan.has(Action.WRONG_CLOCK) && NodeClock.library().isEmpty()) {
             throw new IllegalStateException("the plan needs libfaketime; install the package faketime");
         }
-        PlanRun run = new PlanRun(plan, home, settings);
-        ChaosCluster.Options first =
-                run.options(directory, RandomPlan.FIRST_NODES, RandomPlan.MAX_NODES - RandomPlan.FIRST_NODES, DISK_MB);
+        if (plan.has(RandomPlan.Feature.UPGRADE) && earlier.isEmpty()) {
+            throw new IllegalStateException("the plan has the feature 'upgrade', so it needs --upgrade-from");
+        }
+        PlanRun run = new PlanRun(plan, home, earlier, settings);
+        ChaosCluster.Options first = run.firstCluster(directory);
         if (!plan.has(RandomPlan.Feature.STANDBY)) {
             try (ChaosCluster cluster = ChaosCluster.start(first, _ -> {})) {
+                run.grow(cluster);
                 return run.judge(Clusters.of(cluster, directory, tell));
             }
         }
-        ChaosCluster.Options second = run.options(directory.resolve(Standby.NAME), 1, 0, STANDBY_DISK_MB);
+        ChaosCluster.Options second = new ChaosCluster.Options(
+                home,
+                directory.resolve(Standby.NAME),
+                1,
+                0,
+                true,
+                STANDBY_DISK_MB,
+                run.settings,
+                Optional.empty(),
+                _ -> QUICK_START);
         try (ClusterPair pair = ClusterPair.start(first, second, Duration.ZERO, _ -> {})) {
+            run.grow(pair.first());
             return run.judge(Clusters.of(pair, directory, tell));
         }
     }
 
-    private ChaosCluster.Options options(Path directory, int nodes, int spares, int diskMb) {
+    private ChaosCluster.Options firstCluster(Path directory) {
+        int nodes = plan.has(RandomPlan.Feature.GROWN) ? 1 : RandomPlan.FIRST_NODES;
+        Map<String, String> all = new TreeMap<>(settings);
+        if (plan.has(RandomPlan.Feature.GROWN)) {
+            all.putIfAbsent("default.replication.factor", Integer.toString(RandomPlan.FIRST_NODES));
+        }
         return new ChaosCluster.Options(
-                home, directory, nodes, spares, true, diskMb, settings, Optional.empty(), node -> {
-                    // The nodes live too briefly to gain from the optimizing compiler.
-                    Map<String, String> environment =
-                            new TreeMap<>(Map.of("BARNABAS_JAVA_OPTS", "-XX:TieredStopAtLevel=1"));
-                    if (node > 0 && nodes > 1 && plan.has(Action.WRONG_CLOCK)) {
+                home, directory, nodes, RandomPlan.MAX_NODES - nodes, true, DISK_MB, all, earlier, node -> {
+                    Map<String, String> environment = new TreeMap<>(QUICK_START);
+                    if (node > 0 && plan.has(Action.WRONG_CLOCK)) {
                         environment.putAll(new NodeClock(directory, node).environment());
                     }
                     return environment;
                 });
+    }
+
+    /** Adds nodes to a cluster that has begun with one, and waits until they are voters. */
+    private void grow(ChaosCluster cluster) throws InterruptedException {
+        if (!plan.has(RandomPlan.Feature.GROWN)) {
+            return;
+        }
+        while (cluster.members().size() < RandomPlan.FIRST_NODES) {
+            cluster.add();
+        }
+        cluster.startMembers(_ -> {});
+        try (Admin admin = cluster.admin()) {
+            long deadlineNs = System.nanoTime() + GROWTH.toNanos();
+            while (admin.describeMetadataQuorum().quorumInfo().get().voters().size() < RandomPlan.FIRST_NODES) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw new IllegalStateException("the nodes that have joined do not become voters");
+                }
+                Thread.sleep(Duration.ofMillis(500));
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("the cluster does not grow: " + Causes.message(e), e);
+        }
     }
 
     private List<Judgement> judge(Clusters clusters) throws IOException, InterruptedException {
@@ -90,22 +145,23 @@ public final class PlanRun {
             Topics topics = new Topics(plan, clusters, clients);
             topics.prepare();
             new Operator(plan, clusters, clients, topics).run();
-            if (clusters.heal()) {
+            if (clusters.heal(topics)) {
                 if (clusters.hasFailedOver()) {
                     clients.restartAll();
-                    ledger.endFailover();
                 }
+                ledger.endExcuses(Excuse.Kind.FAILOVER, Excuse.Kind.CHOSEN_RECOVERY, Excuse.Kind.ADVISED_RECOVERY);
                 topics.resolveDeletions();
                 state = Optional.of(new FinalReader(plan, clusters, topics).read(clients));
             }
             clients.stop(Clients.Role.values());
             topics.noteExpiry();
         }
+        Observations.Copies copies = clusters.countCopies();
         return GeneralChecks.of(new Observations(
                 List.copyOf(ledger.writes),
-                ledger.answers(),
+                ledger.answers(clusters.producerIds()),
                 List.copyOf(ledger.excuses),
-                clusters.countCopies(),
+                copies,
                 state,
                 List.copyOf(ledger.unresolved),
                 clusters.processes()));

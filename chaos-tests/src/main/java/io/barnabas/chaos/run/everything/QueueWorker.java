@@ -12,7 +12,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /** Takes and accepts the records of a topic as a member of a share group. */
 final class QueueWorker implements Clients.Client {
 
-    private static final Duration POLL = Duration.ofMillis(300);
+    private static final Duration POLL = Duration.ofMillis(500);
 
     private final KafkaShareConsumer<String, byte[]> consumer;
     private final Set<String> taken;

@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Runs the recoveries of the manual, and notes the losses that they announce. For one thread. */
@@ -18,21 +21,32 @@ final class Recoveries {
     private static final Pattern CONTINUES =
             Pattern.compile("(?m)^(?:lost\\.)?(?:later\\.)?([\\w.-]+):\\d+ continues with");
 
+    private static final Pattern EXCLUDED = Pattern.compile("(?m)^Permanently excluded.*((?:\\R +.*)*)");
+    private static final Pattern NODE = Pattern.compile("(?m)^ +node (\\d+)");
+    private static final Pattern NEWER = Pattern.compile("node (\\d+) has newer metadata");
+    private static final Pattern WITHOUT_COORDINATOR =
+            Pattern.compile("(?m)^(\\S+:\\d+) +\\d+ +\\d+ +(\\d+) +\\S+ +- ");
+    private static final String END_OF_EXCLUDED = "from its cluster by recovery";
     private static final int REJOIN_ATTEMPTS = 4;
 
     private final ChaosCluster cluster;
     private final Machines machines;
     private final Disks disks;
+    private final Bucket bucket;
     private final Terminal terminal;
     private final Ledger ledger;
 
     /** The node of the last recovery of the quorum, or 0. */
     private int survivor;
 
-    /** The keys that all survivors had in their replicas, which a recovery promises to keep. */
-    private Set<String> kept = Set.of();
+    /** The nodes on which a recovery has begun a history. */
+    private final Set<Integer> recovered = new HashSet<>();
 
-    Recoveries(ChaosCluster cluster, Machines machines, Disks disks, Terminal terminal, Ledger ledger) {
+    /** The keys that a recovery promises to keep: those of all survivors, those that are only uploaded, and those of its own history. */
+    private Set<String> kept = new HashSet<>();
+
+    Recoveries(ChaosCluster cluster, Machines machines, Disks disks, Bucket bucket, Terminal terminal, Ledger ledger) {
+        this.bucket = bucket;
         this.cluster = cluster;
         this.machines = machines;
         this.disks = disks;
@@ -51,8 +65,22 @@ final class Recoveries {
     }
 
     void recoverPartitions(String topic, PlanStep.Manner manner) throws InterruptedException {
+        ledger.expectLoss();
         for (Terminal.Wait wait : Terminal.Wait.USUAL.in(manner)) {
             noteLosses(terminal.run("partition recover --yes " + topic, wait), Excuse.Kind.CHOSEN_RECOVERY);
+        }
+    }
+
+    /** Aborts the transactions that no coordinator knows, as the manual says for the time after a loss. */
+    void abortTransactions() throws InterruptedException {
+        if (hasRecovered() || ledger.hasDamage()) {
+            Terminal.Result hanging = terminal.run("transaction hanging", Terminal.Wait.USUAL);
+            for (MatchResult row :
+                    WITHOUT_COORDINATOR.matcher(hanging.output()).results().toList()) {
+                terminal.run(
+                        "transaction abort --yes --partition " + row.group(1) + " --producer " + row.group(2),
+                        Terminal.Wait.USUAL);
+            }
         }
     }
 
@@ -61,13 +89,37 @@ final class Recoveries {
         return survivor != 0;
     }
 
-    /** Stops a node, runs {@code quorum recover} on it, and starts it. */
+    /** Recovers the quorum on a node, or on the one that the command names instead. */
     void recoverQuorum(int node, PlanStep.Manner manner) throws InterruptedException {
+        Matcher newer = NEWER.matcher(recoverOn(node, manner));
+        if (newer.find()) {
+            machines.awaitListening(node);
+            recoverOn(Integer.parseInt(newer.group(1)), manner);
+        }
+    }
+
+    /** Stops a node, runs {@code quorum recover} on it, starts it, and returns the command's last output. */
+    private String recoverOn(int node, PlanStep.Manner manner) throws InterruptedException {
+        String output = "";
         machines.stop(List.of(node));
-        for (Terminal.Wait wait : Terminal.Wait.LONG.in(manner)) {
+        ledger.expectLoss();
+        // An object whose records are still on a disk may not be in a manifest yet. Counting also notes the producer
+        // ids.
+        Set<String> uploaded = bucket.keys();
+        uploaded.removeAll(disks.count().keySet());
+        for (Terminal.Wait wait : Terminal.Wait.RECOVERY.in(manner)) {
             String before = history(node);
             Set<String> keys = disks.keysInReplicas(node);
+            keys.addAll(uploaded);
             Terminal.Result result = terminal.runOn(node, "quorum recover --yes", wait);
+            output = result.output();
+            if (wait == Terminal.Wait.RECOVERY
+                    && result.exit() == Terminal.INTERRUPTED
+                    && machines.areUnhindered()
+                    && !ledger.hasSlowCopies.get()) {
+                ledger.unresolved.add("'quorum recover' does not end: "
+                        + result.output().lines().reduce("no output", (_, last) -> last));
+            }
             boolean mayHaveBegun =
                     result.exit() == Terminal.INTERRUPTED || !history(node).equals(before);
             if (mayHaveBegun && result.output().contains("What may be LOST")) {
@@ -76,10 +128,26 @@ final class Recoveries {
                 }
                 kept = keys;
                 survivor = node;
-                cluster.nodes().forEach(other -> machines.allowEnd(other.id(), "from its cluster by recovery"));
+                noteExcluded(result.output(), before);
+            }
+            if (!history(node).equals(before)) {
+                recovered.add(node);
+                machines.reinstate(node);
+                machines.forbidEnd(node, END_OF_EXCLUDED);
             }
         }
         machines.start(node);
+        return output;
+    }
+
+    /** A node may stop as excluded only if the plan has named it, and it was not recovered separately. */
+    private void noteExcluded(String plan, String earlierHistory) {
+        EXCLUDED.matcher(plan)
+                .results()
+                .flatMap(list -> NODE.matcher(list.group(1)).results())
+                .map(line -> Integer.parseInt(line.group(1)))
+                .filter(node -> !recovered.contains(node) || history(node).equals(earlierHistory))
+                .forEach(node -> machines.allowEnd(node, END_OF_EXCLUDED));
     }
 
     /** Notes the loss that a recovery of the quorum has announced. It lasts until all nodes are in one history again. */
@@ -97,10 +165,11 @@ final class Recoveries {
         if (survivor == 0 || history(survivor).isEmpty()) {
             return false;
         }
-        List<Integer> others = machines.installed().stream()
+        List<Integer> others = machines.members().stream()
                 .filter(node -> !history(node).equals(history(survivor)))
                 .toList();
         machines.stop(others);
+        kept.addAll(disks.keysInSegments(survivor));
         machines.start(survivor);
         var address = cluster.listener(survivor, 1);
         boolean canRejoin = others.isEmpty()

@@ -8,7 +8,9 @@ import java.util.SplittableRandom;
 /** Registers new schemas at irregular intervals. */
 final class SchemaWriter implements Clients.Client {
 
-    private static final int LONGEST_PAUSE_MS = 5_000;
+    static final String NAME = "the client of the schema registry";
+
+    private static final int LONGEST_PAUSE_MS = 2_000;
 
     private final Registry registry;
     private final Ledger ledger;
@@ -26,6 +28,7 @@ final class SchemaWriter implements Clients.Client {
         String name = "Schema" + sentMs;
         try {
             ledger.registrations.add(new Answers.Registration(name, registry.register(name), sentMs));
+            ledger.progressMs.put(NAME, sentMs);
         } catch (IOException e) {
             // No answer is no wrong answer.
         }

@@ -23,13 +23,15 @@ record Site(
         Machines machines = new Machines(cluster, ledger, commentary);
         Disks disks = new Disks(cluster);
         Terminal terminal = new Terminal(cluster, directory.resolve("commands"), commentary);
+        Bucket bucket =
+                new Bucket(Files.createDirectories(directory.resolve("bucket")).toAbsolutePath());
         return new Site(
                 cluster,
                 machines,
                 disks,
-                new Bucket(Files.createDirectories(directory.resolve("bucket")).toAbsolutePath()),
+                bucket,
                 terminal,
-                new Recoveries(cluster, machines, disks, terminal, ledger));
+                new Recoveries(cluster, machines, disks, bucket, terminal, ledger));
     }
 
     /** Returns a client that gives up soon, which the caller closes. */

@@ -1,14 +1,17 @@
 package io.barnabas.chaos.run.everything;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.chaos.cluster.ClusterPair;
 import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.PlanStep;
+import io.barnabas.chaos.rules.everything.Write;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The link between the clusters of a plan, which fails over at most once. For one thread, unless a method says otherwise. */
 final class Standby {
@@ -18,6 +21,10 @@ final class Standby {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    /** A commit is acknowledged before its markers are written. */
+    private static final long MARKER_MS = 1_000;
+
     private static final Pattern OVERWRITE = Pattern.compile("use (--overwrite \\S+)");
     private static final Pattern MORE_PARTITIONS =
             Pattern.compile("([\\w.-]+)'? has (\\d+) partitions on the old cluster");
@@ -72,16 +79,49 @@ final class Standby {
         if (hasFailedOver) {
             return false;
         }
-        String command = "link failover " + NAME + (drains ? " --drain --timeout 15s" : " --yes");
+        String command = "link failover " + NAME + (drains ? " --drain --timeout 15s" : " --yes") + " --output json";
+        first.disks().noteProducerIds();
+        ledger.expectLoss();
+        long begunMs = ledger.nowMs();
         for (Terminal.Wait wait : Terminal.Wait.LONG.in(manner)) {
-            hasFailedOver |= run(second, command, wait) == 0;
+            Terminal.Result result = second.terminal().run(command, wait);
+            if (result.exit() == 0 && !hasFailedOver) {
+                hasFailedOver = true;
+                JsonNode report = result.json();
+                if (!report.required("losses").isEmpty()) {
+                    noteLoss(promised(report, begunMs));
+                }
+            }
         }
         if (!hasFailedOver) {
             noticeFailover();
-        } else if (!lastOutput.contains("Nothing is lost")) {
-            noteLoss();
         }
         return hasFailedOver;
+    }
+
+    /** Returns the keys that are older than the lags in the report of a failover, in the topics for which it names no problem. */
+    private Set<String> promised(JsonNode report, long begunMs) {
+        JsonNode records = report.path("lagMs");
+        JsonNode topics = report.path("ageMs").path("topics");
+        if (!records.isNumber() || !topics.isNumber()) {
+            return Set.of();
+        }
+        // The first sentence names the partitions that lag.
+        Set<String> named = report.path("losses")
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(loss -> !loss.startsWith("Up to") && !loss.contains("min.insync.replicas"))
+                .flatMap(loss -> Stream.of(loss.split("[^\\w-]+")))
+                .collect(Collectors.toSet());
+        return ledger.acknowledgedBefore(begunMs - Math.max(records.asLong(), topics.asLong()) - MARKER_MS)
+                .filter(write -> write.hasOffset() && !named.contains(write.topic()))
+                .map(Write::key)
+                .collect(Collectors.toSet());
+    }
+
+    /** Deletes the standby's topic of this name, as {@code link status} advises for a conflict. */
+    void resolveConflict(String topic) throws InterruptedException {
+        run(second, "topic delete --yes " + topic, Terminal.Wait.USUAL);
     }
 
     /** A command that was interrupted, or has failed, may have had its effect. */
@@ -89,12 +129,12 @@ final class Standby {
         run(second, "link status " + NAME + " --output json", Terminal.Wait.USUAL);
         if (lastOutput.contains("\"ended\"")) {
             hasFailedOver = true;
-            noteLoss();
+            noteLoss(Set.of());
         }
     }
 
-    private void noteLoss() {
-        ledger.excuses.add(new Excuse(Excuse.Kind.FAILOVER, Excuse.ALL_TOPICS, Long.MAX_VALUE));
+    private void noteLoss(Set<String> kept) {
+        ledger.excuses.add(new Excuse(Excuse.Kind.FAILOVER, Excuse.ALL_TOPICS, Long.MAX_VALUE, kept));
     }
 
     /** Runs the reverse, and prepares the next attempt as a refusal advises. */
@@ -136,7 +176,7 @@ final class Standby {
     boolean awaitCurrent(boolean stopsAtProblem) throws InterruptedException {
         long deadlineMs = ledger.nowMs() + TIMEOUT.toMillis();
         while (!isCurrent()) {
-            if (ledger.nowMs() > deadlineMs || (stopsAtProblem && lastOutput.contains("has problems"))) {
+            if (ledger.nowMs() > deadlineMs || (stopsAtProblem && hasProblems())) {
                 return false;
             }
             Thread.sleep(PAUSE);
@@ -146,6 +186,11 @@ final class Standby {
 
     boolean isCurrent() throws InterruptedException {
         return run(follower(), "link status " + NAME, Terminal.Wait.USUAL) == 0;
+    }
+
+    /** Whether the last status has reported a problem. */
+    boolean hasProblems() {
+        return lastOutput.contains("has problems");
     }
 
     /** Returns the output of the last command. */

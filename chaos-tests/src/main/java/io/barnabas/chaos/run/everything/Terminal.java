@@ -1,5 +1,7 @@
 package io.barnabas.chaos.run.everything;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.chaos.cluster.ChaosCluster;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.run.Commentary;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** Runs the commands of the distribution as an operator does, and keeps their output in files. For any thread. */
 final class Terminal {
@@ -26,7 +29,9 @@ final class Terminal {
         /** Until shortly after the first output, when most commands have begun their work. */
         BRIEF(20),
         USUAL(20),
-        LONG(90);
+        LONG(90),
+        /** Longer than {@code quorum recover} waits for partitions that make no progress. */
+        RECOVERY(160);
 
         private final int seconds;
 
@@ -44,6 +49,8 @@ final class Terminal {
         }
     }
 
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int USAGE_ERROR = 2;
     private static final Duration POLL = Duration.ofMillis(50);
 
     /** The exit code of a command that the operator has interrupted. */
@@ -55,7 +62,17 @@ final class Terminal {
     private final AtomicInteger count = new AtomicInteger();
     private final Set<String> unfinished = new ConcurrentSkipListSet<>();
 
-    record Result(int exit, String output) {}
+    record Result(int exit, String output) {
+
+        /** Returns the JSON object in the output, or a missing node. */
+        JsonNode json() {
+            try {
+                return JSON.readTree(output.substring(Math.max(0, output.indexOf('{'))));
+            } catch (IOException e) {
+                return JSON.missingNode();
+            }
+        }
+    }
 
     Terminal(ChaosCluster cluster, Path directory, Commentary commentary) throws IOException {
         this.cluster = cluster;
@@ -66,6 +83,11 @@ final class Terminal {
     /** Runs a command against the cluster. Its words are separated by spaces. */
     Result run(String command, Wait wait) throws InterruptedException {
         return run(command, cluster.commandLine(words(command, "--bootstrap-server", cluster.bootstrap())), wait);
+    }
+
+    /** Runs a command with the address of one node. */
+    Result runAt(int node, String command, Wait wait) throws InterruptedException {
+        return run(command, cluster.commandLine(words(command, "--bootstrap-server", cluster.address(node))), wait);
     }
 
     /** Runs a command in a manner, and returns whether its last run exited with 0. */
@@ -99,9 +121,15 @@ final class Terminal {
 
     private Result run(String command, List<String> line, Wait wait) throws InterruptedException {
         Path file = directory.resolve(String.format(Locale.ROOT, "%03d.log", count.incrementAndGet()));
-        Process process = NodeProcess.launch(line, Map.of(), file);
+        // Linux gives each session its share of the processors, so the command does not wait behind all threads of the
+        // nodes.
+        Process process = NodeProcess.launch(
+                Stream.concat(Stream.of("setsid"), line.stream()).toList(), Map.of(), file);
         try {
             int exit = endsInTime(process, file, wait) ? process.exitValue() : INTERRUPTED;
+            if (exit == USAGE_ERROR) {
+                throw new IllegalStateException("'barnabas " + command + "' is not understood; see " + file);
+            }
             if (exit == 0) {
                 unfinished.remove(command);
             } else {

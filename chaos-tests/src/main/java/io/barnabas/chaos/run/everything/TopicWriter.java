@@ -5,6 +5,7 @@ import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.rules.everything.Write;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -18,7 +19,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** The idempotent or transactional producer of a topic. Each record has its own key, so compaction must keep it. */
 final class TopicWriter implements Clients.Client {
 
-    private static final long PAUSE_MS = 50;
+    private static final long PAUSE_MS = 125;
     private static final int BYTES_PER_MS = 200;
     private static final int RECORDS_PER_TRANSACTION = 4;
 
@@ -27,6 +28,7 @@ final class TopicWriter implements Clients.Client {
     private final Ledger ledger;
     private final SplittableRandom random;
     private final KafkaProducer<String, byte[]> producer;
+    private final String sender;
     private boolean isInitialized;
 
     /** The end of the pause that limits the bytes per second. It is taken between transactions, which would otherwise time out. */
@@ -37,16 +39,27 @@ final class TopicWriter implements Clients.Client {
         this.topic = topic;
         this.ledger = ledger;
         this.random = random;
+        this.sender = topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : ledger.newSender();
         this.producer =
                 producer(bootstrap, topic.has(PlanTopic.Feature.TRANSACTIONS) ? topic.name() : "", plan.codec());
     }
 
+    static String name(PlanTopic topic) {
+        return "the producer of " + topic.name();
+    }
+
     /** @param transactionalId empty for a producer without transactions */
     static KafkaProducer<String, byte[]> producer(String bootstrap, String transactionalId, String codec) {
+        return producer(bootstrap, transactionalId, codec, Duration.ofSeconds(10));
+    }
+
+    static KafkaProducer<String, byte[]> producer(
+            String bootstrap, String transactionalId, String codec, Duration transactionTimeout) {
         Map<String, Object> settings = Clients.settings(
                 bootstrap, Map.of("compression.type", codec, "max.block.ms", 10_000, "delivery.timeout.ms", 20_000));
         if (!transactionalId.isEmpty()) {
-            settings.putAll(Map.of("transactional.id", transactionalId, "transaction.timeout.ms", 10_000));
+            settings.putAll(Map.of("transactional.id", transactionalId, "transaction.timeout.ms", (int)
+                    transactionTimeout.toMillis()));
         }
         return new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer());
     }
@@ -58,7 +71,7 @@ final class TopicWriter implements Clients.Client {
             return;
         }
         if (!topic.has(PlanTopic.Feature.TRANSACTIONS)) {
-            send(ledger.newKey(), ledger.writes::add);
+            send(this::acknowledge);
             return;
         }
         if (!isInitialized) {
@@ -68,11 +81,11 @@ final class TopicWriter implements Clients.Client {
         Collection<Write> writes = new ConcurrentLinkedQueue<>();
         producer.beginTransaction();
         for (int i = 0; i < RECORDS_PER_TRANSACTION; i++) {
-            send(ledger.newKey(), writes::add);
+            send(writes::add);
         }
         if (random.nextInt(5) > 0) {
             producer.commitTransaction();
-            ledger.writes.addAll(writes);
+            writes.forEach(this::acknowledge);
         } else {
             writes.forEach(
                     write -> ledger.writes.add(new Write(write.key(), topic.name(), -1, -1, write.sentMs(), true)));
@@ -80,9 +93,16 @@ final class TopicWriter implements Clients.Client {
         }
     }
 
-    private void send(String key, Consumer<Write> acknowledged) throws InterruptedException {
+    private void acknowledge(Write write) {
+        ledger.acknowledge(write);
+        ledger.progressMs.put(name(topic), write.sentMs());
+    }
+
+    private void send(Consumer<Write> acknowledged) throws InterruptedException {
+        String key = ledger.newKey(sender);
         byte[] value = new byte[random.nextInt(8) == 0 ? 0 : random.nextInt(plan.maxValueBytes() + 1)];
         random.nextBytes(value);
+        ledger.valueHashes.put(key, Arrays.hashCode(value));
         boolean isScheduled = topic.has(PlanTopic.Feature.DELAY) && random.nextBoolean();
         ProducerRecord<String, byte[]> record =
                 new ProducerRecord<>((isScheduled ? "later." : "") + topic.name(), key, value);

@@ -30,10 +30,16 @@ import org.apache.kafka.common.errors.TopicExistsException;
 final class Topics {
 
     private static final Duration RETENTION = Duration.ofSeconds(40);
+    private static final String COPY_RATE = "replica.catchup.bytes.per.second";
+    private static final int FAST_BYTES_PER_SECOND = 100 << 20;
     private static final Duration SETUP = Duration.ofSeconds(60);
+
+    /** The time in which all nodes learn of a change. */
+    private static final long SPREAD_MS = 3_000;
+
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** The time for which producers run before the late topics are created, and then before the first step. */
+    /** The time for which producers run before the late topics are created. */
     private static final Duration HEAD_START = Duration.ofSeconds(2);
 
     private final RandomPlan plan;
@@ -42,8 +48,16 @@ final class Topics {
     private final Ledger ledger;
     private final Map<String, Uuid> firstIds = new HashMap<>();
 
-    /** The topics whose deletion has failed, or was missed by a node that may still accept records. */
+    /** The topics that the operator has tried to delete, until the end shows what has become of them. */
     private final Set<String> halfDeleted = new TreeSet<>();
+
+    private final Map<String, Successor> successors = new HashMap<>();
+
+    /** The times since which topics are known to keep their records. */
+    private final Map<String, Long> keptSinceMs = new HashMap<>();
+
+    /** A topic that has replaced a deleted one, and that all running nodes have known since a time. */
+    private record Successor(Uuid id, long sinceMs) {}
 
     /** Requests of an admin client. */
     private interface Requests {
@@ -68,23 +82,24 @@ final class Topics {
             }
         }
         clients.start();
-        for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.LATE)) {
+        if (!plan.topicsWith(PlanTopic.Feature.LATE).isEmpty()) {
             Thread.sleep(HEAD_START);
+        }
+        for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.LATE)) {
             ensure(topic);
         }
         if (clusters.standby().isPresent()) {
             clusters.standby().get().create();
         }
-        List<String> silent = clients.awaitWrites();
-        if (!silent.isEmpty()) {
-            throw new IllegalStateException(
-                    "the producers of " + silent + " get no acknowledgement before the first step");
+        List<String> failures =
+                clients.awaitProgress(Clients.Role.PRODUCER, Clients.Role.APPLICATION, Clients.Role.SCHEMA_WRITER);
+        if (!failures.isEmpty()) {
+            throw new IllegalStateException("before the first step, " + String.join("; ", failures));
         }
         insist(
                 clusters.first(),
                 admin -> firstIds.putAll(
                         ids(admin, plan.topics().stream().map(PlanTopic::name).toList())));
-        Thread.sleep(HEAD_START);
     }
 
     private void configure(Site site, Admin admin) throws InterruptedException, ExecutionException {
@@ -104,7 +119,7 @@ final class Topics {
         }
     }
 
-    private static Map<String, String> settings(PlanTopic topic) {
+    private Map<String, String> settings(PlanTopic topic) {
         Map<String, String> settings =
                 new TreeMap<>(Map.of("min.insync.replicas", Integer.toString(topic.minInsync())));
         if (topic.has(PlanTopic.Feature.COMPACTION)) {
@@ -115,7 +130,11 @@ final class Topics {
             settings.put("delay.enable", "true");
         }
         if (topic.has(PlanTopic.Feature.RETENTION)) {
-            settings.putAll(Map.of("retention.ms", Long.toString(RETENTION.toMillis()), "segment.ms", "5000"));
+            settings.putAll(Map.of(
+                    "retention.ms",
+                    keptSinceMs.containsKey(topic.name()) ? "-1" : Long.toString(RETENTION.toMillis()),
+                    "segment.ms",
+                    "5000"));
         }
         if (topic.has(PlanTopic.Feature.TIERING)) {
             settings.putAll(
@@ -181,26 +200,75 @@ final class Topics {
         error.ifPresent(text -> clusters.commentary().say("  cannot create " + topic.name() + ": " + text));
     }
 
+    void extendRetention(PlanStep step) throws InterruptedException {
+        Site site = clusters.primary();
+        // A node that is frozen or cut off goes on with the old setting.
+        if (site.terminal().succeeds("config set topic:" + step.topic() + " retention.ms=-1", step.manner())
+                && site.machines().areUnhindered()) {
+            keptSinceMs.putIfAbsent(step.topic(), ledger.nowMs() + SPREAD_MS);
+        }
+    }
+
+    /** Notes that the earlier retention may apply again, as after a failover, or when an earlier export is applied. */
+    void forgetExtensions() {
+        keptSinceMs.clear();
+    }
+
+    /** Sets the rate at which the first cluster copies replicas. The slow one is far below that of a topic's producer. */
+    void setCopyRate(boolean isSlow) throws InterruptedException {
+        ledger.hasSlowCopies.compareAndSet(false, isSlow);
+        int rate = isSlow ? Math.clamp(plan.maxValueBytes() / 4, 100, 20_000) : FAST_BYTES_PER_SECOND;
+        attempt(
+                        clusters.first(),
+                        admin -> set(admin, ConfigResource.Type.BROKER, "", Map.of(COPY_RATE, Integer.toString(rate))))
+                .ifPresent(error -> clusters.commentary().say("  cannot set " + COPY_RATE + ": " + error));
+    }
+
+    /** Ends the throttling, and repeats the changes of settings that a recovery may have lost, as the manual asks. */
+    void correctSettings() throws InterruptedException {
+        if (ledger.hasSlowCopies.get()) {
+            setCopyRate(false);
+        }
+        for (String topic : keptSinceMs.keySet()) {
+            attempt(
+                    clusters.primary(),
+                    admin -> set(admin, ConfigResource.Type.TOPIC, topic, Map.of("retention.ms", "-1")));
+        }
+    }
+
     /** Deletes a topic and creates it again. */
     void recreate(PlanStep step) throws InterruptedException {
         Site site = clusters.primary();
+        ledger.expectLoss();
         boolean isDeleted = site.terminal().succeeds("topic delete --yes " + step.topic(), step.manner());
         ensure(plan.topic(step.topic()));
-        if (isDeleted && site.machines().areWell() && clusters.standby().isEmpty()) {
-            ledger.excuses.add(new Excuse(Excuse.Kind.DELETED, step.topic(), ledger.nowMs()));
-        } else {
-            halfDeleted.add(step.topic());
+        halfDeleted.add(step.topic());
+        successors.remove(step.topic());
+        // A node that is frozen or cut off may still accept records for the deleted topic.
+        if (isDeleted && site.machines().areUnhindered()) {
+            attempt(
+                    site,
+                    admin -> ids(admin, List.of(step.topic()))
+                            .forEach(
+                                    (name, id) -> successors.put(name, new Successor(id, ledger.nowMs() + SPREAD_MS))));
         }
     }
 
     /** Finds out from the healthy cluster whether the doubtful deletions have happened. */
     void resolveDeletions() throws InterruptedException {
         Map<String, Uuid> ids = new HashMap<>();
+        attempt(clusters.primary(), admin -> ids.putAll(ids(admin, halfDeleted)));
         // A recovery or a failover can bring a deleted topic back, with its id.
         if (!ledger.hasDamage() && !clusters.hasFailedOver()) {
-            attempt(clusters.primary(), admin -> ids.putAll(ids(admin, halfDeleted)));
+            halfDeleted.removeIf(topic -> Objects.equals(firstIds.get(topic), ids.get(topic)));
         }
-        halfDeleted.removeIf(topic -> Objects.equals(firstIds.get(topic), ids.get(topic)));
+        successors.forEach((topic, successor) -> {
+            if (successor.id().equals(ids.get(topic))
+                    && !successor.id().equals(firstIds.get(topic))
+                    && halfDeleted.remove(topic)) {
+                ledger.excuses.add(new Excuse(Excuse.Kind.DELETED, topic, successor.sinceMs()));
+            }
+        });
         noteDeletions();
         for (PlanTopic topic : plan.topics()) {
             ensure(topic);
@@ -215,8 +283,9 @@ final class Topics {
     /** Notes all records that may have expired, or been deleted, by now. */
     void noteExpiry() {
         noteDeletions();
-        long untilMs = ledger.nowMs() - RETENTION.toMillis();
         for (PlanTopic topic : plan.topicsWith(PlanTopic.Feature.RETENTION)) {
+            long untilMs = Math.min(ledger.nowMs(), keptSinceMs.getOrDefault(topic.name(), Long.MAX_VALUE))
+                    - RETENTION.toMillis();
             ledger.excuses.add(new Excuse(Excuse.Kind.EXPIRED, topic.name(), untilMs));
         }
     }

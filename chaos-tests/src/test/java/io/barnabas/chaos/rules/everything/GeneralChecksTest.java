@@ -41,8 +41,8 @@ class GeneralChecksTest {
     private final Set<String> uploaded = new HashSet<>();
     private final List<FinalState.Copy> copies = new ArrayList<>();
     private final Map<Integer, String> schemas = new HashMap<>();
-    private final Answers answers =
-            new Answers(ends, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashMap<>());
+    private final Answers answers = new Answers(
+            ends, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashMap<>(), new HashMap<>(), 4_000);
     private boolean isHealthy = true;
 
     private static List<FinalState.Position> at(long... offsets) {
@@ -153,6 +153,20 @@ class GeneralChecksTest {
     }
 
     @Test
+    void aLaterRecoveryDoesNotExcuseAnEndThatHasGoneBackBefore() {
+        ends.addAll(List.of(new EndOffset(ORDERS, 1, 3, 500), new EndOffset(ORDERS, 2, 0, 1_000)));
+        excuse(Excuse.Kind.QUORUM_RECOVERY, Excuse.ALL_TOPICS, 9_000);
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
+    }
+
+    @Test
+    void aCopyHasNoAbortedRecord() {
+        writes.add(new Write("r2", "orders", -1, -1, 2_000, true));
+        copies.add(new FinalState.Copy("standby", Map.of("r1", at(5), "r2", at(6)), Map.of(ORDERS, 7L)));
+        assertThat(broken()).containsExactly(REPORTS_ARE_TRUE);
+    }
+
+    @Test
     void anAnswerWithoutAnEpochIsNotTakenForAFormerLeaders() {
         ends.addAll(List.of(new EndOffset(ORDERS, 1, 3, 500), new EndOffset(ORDERS, -1, 0, 1_000)));
         assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
@@ -208,6 +222,25 @@ class GeneralChecksTest {
         assertThat(broken()).containsExactly(READ_ONCE);
         records.put("r1", at(5, 6));
         assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void aFailoverMustHaveTheRecordsThatAreOlderThanItsLag() {
+        records.clear();
+        saved.add("r1");
+        excuses.add(new Excuse(Excuse.Kind.FAILOVER, Excuse.ALL_TOPICS, 5_000, Set.of("r1")));
+        assertThat(broken()).containsExactly(READ_ONCE);
+        records.put("r1", at(5));
+        assertThat(broken()).isEmpty();
+    }
+
+    @Test
+    void aProducerIdBelongsToOneClientAlsoAfterAFailover() {
+        excuse(Excuse.Kind.FAILOVER, Excuse.ALL_TOPICS, 5_000);
+        answers.producers().put(0L, Set.of("producer 1"));
+        assertThat(broken()).isEmpty();
+        answers.producers().put(0L, Set.of("producer 1", "producer 2"));
+        assertThat(broken()).containsExactly(NOTHING_GOES_BACK);
     }
 
     @Test

@@ -21,14 +21,18 @@ class RandomPlansTest {
     private static List<RandomPlan> plans(int count) {
         long first = Seeds.draw();
         return IntStream.range(0, count)
-                .mapToObj(i -> RandomPlans.of(first + i))
+                .mapToObj(i -> i % 4 == 0 ? RandomPlans.withUpgrade(first + i) : RandomPlans.of(first + i))
                 .toList();
     }
 
     @Test
     void aPlanIsRepeatedByItsSeedAndByItsText() {
         for (RandomPlan plan : plans(300)) {
-            assertThat(RandomPlans.of(plan.seed())).isEqualTo(plan);
+            assertThat(
+                            plan.has(RandomPlan.Feature.UPGRADE)
+                                    ? RandomPlans.withUpgrade(plan.seed())
+                                    : RandomPlans.of(plan.seed()))
+                    .isEqualTo(plan);
             assertThat(PlanText.parse(PlanText.lines(plan))).isEqualTo(plan);
         }
     }
@@ -61,10 +65,30 @@ class RandomPlansTest {
     }
 
     @Test
+    void aValueThatCannotWorkIsRefused() {
+        Map.of(
+                        "replicas=1>replicas=9", "line 2: replicas must be from 1 to 3",
+                        "partitions=1>partitions=-1", "line 2: partitions must be from 1",
+                        "codec=none>codec=brotli", "codec must be one of",
+                        "balance=off>balance=off features=grown", "balance must be one of [heal, all]",
+                        "bytes=10>bytes=2000000000", "max-value-bytes must be from 0",
+                        "pause=1>pause=-1", "line 3: pause must be from 0",
+                        "pause=1>pause=5s", "line 3: a number is not a whole one without a unit")
+                .forEach((change, cause) -> {
+                    String[] texts = change.split(">", 2);
+                    assertThatThrownBy(() -> PlanText.parse(
+                                    Stream.concat(START.stream(), Stream.of("kill nodes=1 pause=1 # a note"))
+                                            .map(line -> line.replace(texts[0], texts[1]))
+                                            .toList()))
+                            .hasMessageContaining(cause);
+                });
+    }
+
+    @Test
     void shrinkingKeepsOnlyTheStepsThatMatter() {
         for (RandomPlan plan : plans(200)) {
-            // A step on the fourth node would need the step 'join' too.
-            if (plan.has(Action.JOIN)) {
+            // Later steps may need these.
+            if (plan.has(Action.JOIN) || plan.has(Action.FINISH_UPGRADE)) {
                 continue;
             }
             PlanStep fault = plan.steps().stream()
