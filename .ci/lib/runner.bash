@@ -26,7 +26,7 @@ checksum() {
 run_part() {
   local part=$1 details=$results/$1.details kind=${1%%:*} begun=$SECONDS arguments
   IFS=, read -r -a arguments <<<"${part:${#kind}+1}"
-  rm -f "$details" "$results/$part".{result,skipped}
+  rm -f "$details" "$results/$part".{result,skipped,passed}
   set +e
   (
     set -e
@@ -34,9 +34,13 @@ run_part() {
   )
   echo "$? $((SECONDS - begun))" >"$results/$part.result"
   set -e
+  # A pass counts for --all only if nothing has narrowed the part or changed what it tests.
+  if grep -q '^0 ' "$results/$part.result" && [ -z "${ONLY:-}" ] && [ "$BARNABAS" = "$root/barnabas" ] && [ "$(checksum)" = "$files" ]; then
+    touch "$results/$part.passed"
+  fi
 }
 
-has_passed() { grep -qs '^0 ' "$results/$1.result"; }
+has_passed() { [ -e "$results/$1.passed" ]; }
 
 step() { printf '\n== %s (%s)\n' "$*" "$(date +%T)"; }
 
@@ -98,6 +102,7 @@ read_arguments() {
     [ -z "$all" ] || refuse "--all cannot be combined with names of parts"
     mode=named
   elif [ -n "$all" ]; then
+    [ -z "${ONLY:-}" ] || refuse "--all cannot be combined with ONLY"
     mode=all parts=("${usual[@]}" "${further[@]}")
   else
     mode=usual parts=("${usual[@]}")
@@ -113,7 +118,8 @@ run_parts() {
   [ -z "$list" ] || return 0
 
   # A result counts only for the same files and the same seed.
-  results=$PWD/target/ci/$(checksum)-$seed
+  files=$(checksum)
+  results=$PWD/target/ci/$files-$seed
   mkdir -p "$results"
   step tools
   install_tools
