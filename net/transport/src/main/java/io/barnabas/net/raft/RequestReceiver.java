@@ -37,6 +37,7 @@ final class RequestReceiver {
     private final EventLoops loops;
     private final CallReceiver calls;
     private final GroupInbox inbox;
+    private final LostCommits lostCommits = new LostCommits();
 
     RequestReceiver(RaftServer server, EventLoops loops) {
         this.server = server;
@@ -132,6 +133,9 @@ final class RequestReceiver {
                     replies.add(answer(appender, request, null, error));
                 } else {
                     answerOnceDurable(division, reply);
+                    if (reply.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY) {
+                        lostCommits.examine(division.getRaftLog(), request);
+                    }
                 }
             });
         }
