@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -50,6 +51,7 @@ final class NettyServerRpc implements RaftServerRpc {
     private final LeadershipWatch leaderships;
     private final long electionTimeoutMs;
     private final FastElection elections;
+    private final OutdatedVoters outdatedVoters;
     private final Map<RaftPeerId, Peer> peers = new ConcurrentHashMap<>();
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -66,6 +68,7 @@ final class NettyServerRpc implements RaftServerRpc {
         this.electionTimeoutMs =
                 RaftServerConfigKeys.Rpc.timeoutMin(server.getProperties()).toLong(TimeUnit.MILLISECONDS);
         this.elections = new FastElection(server, loops.blocking(), this::requestVoteAsync);
+        this.outdatedVoters = new OutdatedVoters(server, this::requestVoteAsync);
     }
 
     @Override
@@ -78,6 +81,25 @@ final class NettyServerRpc implements RaftServerRpc {
         acceptor.bind();
         started.set(true);
         peers.values().forEach(peer -> peer.control().connect());
+        refreshVotersLater();
+    }
+
+    private void refreshVotersLater() {
+        Runnable refresh = () -> {
+            outdatedVoters.refresh();
+            refreshVotersLater();
+        };
+        try {
+            if (!closed.get()) {
+                loops.control()
+                        .schedule(
+                                () -> loops.blocking().execute(refresh),
+                                OutdatedVoters.REFRESH_MS,
+                                TimeUnit.MILLISECONDS);
+            }
+        } catch (RejectedExecutionException e) {
+            LOG.debug("this node is stopping");
+        }
     }
 
     @Override
@@ -167,8 +189,12 @@ final class NettyServerRpc implements RaftServerRpc {
     }
 
     private static <T> T await(CompletableFuture<Frame> answer, Parser<T> parser) throws IOException {
+        return Frame.parse(parser, await(answer).rest(), true);
+    }
+
+    private static <T> T await(CompletableFuture<T> answer) throws IOException {
         try {
-            return Frame.parse(parser, answer.get().rest(), true);
+            return answer.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for the response");
@@ -179,8 +205,7 @@ final class NettyServerRpc implements RaftServerRpc {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return await(
-                call(CallMethod.REQUEST_VOTE, request.getServerRequest(), request), RequestVoteReplyProto.parser());
+        return await(outdatedVoters.check(request, await(requestVoteAsync(request))));
     }
 
     private CompletableFuture<RequestVoteReplyProto> requestVoteAsync(RequestVoteRequestProto request) {
@@ -236,6 +261,7 @@ final class NettyServerRpc implements RaftServerRpc {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             elections.close();
+            outdatedVoters.close();
             acceptor.close();
             peers.values().forEach(Peer::close);
             transport.release();

@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,6 +55,7 @@ final class LocalServers implements AutoCloseable {
     private final Function<String, RaftTransport> transports;
     private final Map<String, RaftServer> servers = new TreeMap<>();
     private final Map<String, TextLog> logs = new ConcurrentHashMap<>();
+    private final Set<String> patient = new HashSet<>();
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
 
@@ -126,6 +129,12 @@ final class LocalServers implements AutoCloseable {
         start(id, new TextLog());
     }
 
+    /** Starts a server that votes, but waits for another one to become a candidate. */
+    void startWithoutElections(String id) throws IOException {
+        patient.add(id);
+        start(id);
+    }
+
     void start(String id, TextLog log) throws IOException {
         start(id, log, group);
     }
@@ -163,6 +172,10 @@ final class LocalServers implements AutoCloseable {
         RaftServerConfigKeys.Log.setWriteBufferSize(raft, SizeInBytes.valueOf(1 << 20));
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(raft, SizeInBytes.valueOf(512 << 10));
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(raft, TimeDuration.ZERO);
+        if (patient.remove(id)) {
+            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(raft, time(Duration.ofHours(1)));
+            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(raft, time(Duration.ofHours(2)));
+        }
         settings.accept(raft);
         return raft;
     }
