@@ -116,6 +116,13 @@ groups:
         annotations:
           summary: "Dead letters cannot be written"
           description: "They are retried while their topic retains the records. 'barnabas status' shows the group and the reason."
+      - alert: TransactionHangs
+        expr: sum(barnabas_health_findings{kind="transaction_hanging"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "A transaction that no coordinator knows blocks read_committed consumers"
+          description: "It never ends by itself. 'barnabas status' shows the partition and the command that aborts it."
       - alert: FilesAreSetAside
         expr: sum(barnabas_health_findings{kind="set_aside"}) > 0
         for: 1h

@@ -6,7 +6,9 @@ import io.barnabas.chaos.rules.everything.Excuse;
 import io.barnabas.chaos.rules.everything.PlanStep;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,9 @@ final class Healing {
     private static final long ADVICE_AFTER_MS = 10_000;
 
     private static final long NO_QUORUM_MS = 45_000;
+
+    /** {@code status} reports a transaction without a coordinator when it has been idle for 10 s. */
+    private static final long HANGING_REPORTED_MS = 25_000;
 
     /** The sides of a split cluster try to reach each other every 10 s. */
     private static final long AGREEMENT_MS = 25_000;
@@ -77,7 +82,6 @@ final class Healing {
         if (isHealthy) {
             topics.correctSettings();
             confirmOneCluster();
-            site.recoveries().abortTransactions();
         }
         site.recoveries().noteEndOfHistories();
         return isHealthy;
@@ -135,14 +139,28 @@ final class Healing {
         String lastStatus = "";
         List<String> problems = List.of();
         long sinceMs = nowMs();
+        Map<String, Long> unreported = new HashMap<>();
         while (nowMs() < deadlineMs) {
             Terminal.Result status = site.terminal().run("status --output json", Terminal.Wait.USUAL);
             JsonNode findings = status.json().path("findings");
             lastStatus =
                     findings.isEmpty() ? status.output().strip() : String.join(" ", findings.findValuesAsText("text"));
             if (status.exit() == 0) {
-                return true;
+                List<String> aborts = site.recoveries().abortCommands();
+                if (aborts.isEmpty()) {
+                    return true;
+                }
+                unreported.keySet().retainAll(aborts);
+                aborts.forEach(abort -> unreported.putIfAbsent(abort, nowMs()));
+                if (nowMs() - Collections.min(unreported.values()) > HANGING_REPORTED_MS) {
+                    ledger.successes.add(new Answers.Success("status, although a transaction hangs", false));
+                    site.recoveries().abortTransactions();
+                    return true;
+                }
+                Thread.sleep(PAUSE);
+                continue;
             }
+            unreported.clear();
             List<String> kinds = findings.findValuesAsText("kind");
             boolean hasQuorum = !kinds.isEmpty() && !kinds.contains("no_quorum");
             List<String> current = hasQuorum ? kinds : List.of();
@@ -177,8 +195,9 @@ final class Healing {
                 .toList();
         for (String command : commands) {
             // On a terminal, the operator would type the confirmation.
-            String confirmed =
-                    command.matches("(partition re|topic alter|quorum confirm).*") ? command + " --yes" : command;
+            String confirmed = command.matches("(partition re|topic alter|quorum confirm|transaction abort).*")
+                    ? command + " --yes"
+                    : command;
             Terminal.Result result = site.terminal().run(confirmed, Terminal.Wait.USUAL);
             site.recoveries().noteLosses(result, Excuse.Kind.ADVISED_RECOVERY);
             Matcher option = OTHER_TOPIC.matcher(result.output());

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -71,16 +70,22 @@ final class Recoveries {
         }
     }
 
-    /** Aborts the transactions that no coordinator knows, as the manual says for the time after a loss. */
+    /** Returns the commands that abort the transactions which no coordinator knows. Only a loss leaves such transactions. */
+    List<String> abortCommands() throws InterruptedException {
+        if (!hasRecovered() && !ledger.hasDamage()) {
+            return List.of();
+        }
+        return WITHOUT_COORDINATOR
+                .matcher(
+                        terminal.run("transaction hanging", Terminal.Wait.USUAL).output())
+                .results()
+                .map(row -> "transaction abort --yes --partition " + row.group(1) + " --producer " + row.group(2))
+                .toList();
+    }
+
     void abortTransactions() throws InterruptedException {
-        if (hasRecovered() || ledger.hasDamage()) {
-            Terminal.Result hanging = terminal.run("transaction hanging", Terminal.Wait.USUAL);
-            for (MatchResult row :
-                    WITHOUT_COORDINATOR.matcher(hanging.output()).results().toList()) {
-                terminal.run(
-                        "transaction abort --yes --partition " + row.group(1) + " --producer " + row.group(2),
-                        Terminal.Wait.USUAL);
-            }
+        for (String command : abortCommands()) {
+            terminal.run(command, Terminal.Wait.USUAL);
         }
     }
 

@@ -14,10 +14,12 @@ import io.barnabas.net.health.rules.ClusterLayout;
 import io.barnabas.net.health.rules.DeletionHoldFindings;
 import io.barnabas.net.health.rules.Finding;
 import io.barnabas.net.health.rules.HealthRule;
+import io.barnabas.net.health.rules.IdleTransaction;
 import io.barnabas.net.health.rules.LinkFindings;
 import io.barnabas.net.health.rules.NetworkFindings;
 import io.barnabas.net.health.rules.Observation;
 import io.barnabas.net.health.rules.RecoveryFindings;
+import io.barnabas.net.health.rules.TransactionFindings;
 import io.barnabas.net.health.rules.Verdict;
 import io.barnabas.net.kafka.Broker;
 import io.barnabas.net.link.status.LinkSurvey;
@@ -49,18 +51,20 @@ public final class HealthCheck {
     private final Broker broker;
     private final Survey survey;
     private final LinkSurvey links;
+    private final TransactionSurvey transactions;
 
     /** The survey that has been requested and has not begun. */
     private @Nullable CompletableFuture<Seen> next;
 
     private boolean isRunning;
 
-    private record Seen(Observation cluster, List<LinkStatus> links) {}
+    private record Seen(Observation cluster, List<LinkStatus> links, List<IdleTransaction> hanging) {}
 
     public HealthCheck(Broker broker) {
         this.broker = broker;
         this.survey = new Survey(this::layout, this::ask);
         this.links = new LinkSurvey(broker);
+        this.transactions = new TransactionSurvey(() -> broker.quorum().image().coordinators(), this::ask);
     }
 
     /** Returns the verdict on what a user may see: everything with the right to describe the cluster, else their topics. */
@@ -70,6 +74,7 @@ public final class HealthCheck {
                 .thenApply(seen -> access.allowsCluster(Operation.DESCRIBE)
                         ? NetworkFindings.addTo(HealthRule.verdict(seen.cluster()), broker.network())
                                 .with(DeletionHoldFindings.of(broker.quorum().image()))
+                                .with(TransactionFindings.of(seen.hanging()))
                                 .with(LinkFindings.of(seen.links()))
                                 .with(otherHistories())
                         : HealthRule.verdict(
@@ -96,7 +101,8 @@ public final class HealthCheck {
         for (CompletableFuture<Seen> wanted = take(); wanted != null; wanted = take()) {
             try {
                 CompletableFuture<List<LinkStatus>> ofLinks = links.all();
-                wanted.complete(new Seen(survey.observe(), ofLinks.join()));
+                Observation cluster = survey.observe();
+                wanted.complete(new Seen(cluster, ofLinks.join(), transactions.hanging(cluster.reports())));
             } catch (InterruptedException | RuntimeException e) {
                 wanted.completeExceptionally(e);
             }

@@ -199,7 +199,8 @@ public final class NodeReports {
                 schedules,
                 SetAsideSummary.in(response),
                 usages(response),
-                DeadLetterCondition.in(response));
+                DeadLetterCondition.in(response),
+                IdleTransactions.in(response));
     }
 
     /** Returns the nodes that have every committed record, as a replica knows them. An earlier release reports all it reaches. */

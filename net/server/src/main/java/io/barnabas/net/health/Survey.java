@@ -31,7 +31,7 @@ import org.apache.kafka.common.protocol.Errors;
 public final class Survey {
 
     /** The first version with the sizes of the volumes. */
-    private static final short LOG_DIRS_VERSION = 4;
+    static final short LOG_DIRS_VERSION = 4;
 
     private static final short LIST_OFFSETS_VERSION = 7;
     private static final long LATEST = -1;

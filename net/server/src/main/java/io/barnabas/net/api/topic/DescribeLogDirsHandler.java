@@ -13,6 +13,7 @@ import io.barnabas.net.client.ReplicaCondition;
 import io.barnabas.net.client.ReplicaRemains;
 import io.barnabas.net.client.SetAsideMessages;
 import io.barnabas.net.client.SetAsideSummary;
+import io.barnabas.net.health.IdleTransactions;
 import io.barnabas.net.health.NodeReports;
 import io.barnabas.net.kafka.ApiHandler;
 import io.barnabas.net.kafka.Broker;
@@ -120,7 +121,13 @@ public final class DescribeLogDirsHandler
         DeadLetterCondition.addTo(response, broker.deadLetters(), context.apiVersion());
         SetAsideSummary.of(SetAsideRequests.reported(broker)).addTo(response, context.apiVersion());
         NodeReports.addUsages(response, broker.budget().usages(), context.apiVersion());
-        return isSurvey ? FailedReplicaSurvey.addTo(response, broker) : CompletableFuture.completedFuture(response);
+        return isSurvey
+                ? FailedReplicaSurvey.addTo(response, broker)
+                : IdleTransactions.addTo(
+                        response,
+                        broker.partitions().replicas().stream().filter(wanted).toList(),
+                        broker.nowMs(),
+                        context.apiVersion());
     }
 
     private static Errors errorOf(LogDirectoryStatus directory) {

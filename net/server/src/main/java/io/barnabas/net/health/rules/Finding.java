@@ -45,6 +45,7 @@ public record Finding(
         DEAD_LETTERS_UNWRITTEN,
         NETWORK_FAULT,
         CLOCK_WRONG,
+        TRANSACTION_HANGING,
         /** A problem of the connection from a command to the nodes, or a kind of a later release. */
         @JsonEnumDefaultValue
         OTHER

@@ -17,12 +17,13 @@ public record NodeReport(
         Map<String, ScheduleCondition> schedules,
         SetAsideSummary setAside,
         List<StateUsage> usages,
-        List<DeadLetterCondition> deadLetters) {
+        List<DeadLetterCondition> deadLetters,
+        List<IdleTransaction> idleTransactions) {
 
     /** Creates the answer of a node that has set nothing aside. */
     public NodeReport(
             List<Disk> disks, Map<TopicPartition, Replica> replicas, Map<String, ScheduleCondition> schedules) {
-        this(disks, replicas, schedules, SetAsideSummary.NONE, List.of(), List.of());
+        this(disks, replicas, schedules, SetAsideSummary.NONE, List.of(), List.of(), List.of());
     }
 
     /** Creates the answer of a node that leads no schedule topic. */
