@@ -48,6 +48,13 @@ record Bucket(Path directory) {
         return keys;
     }
 
+    /** Returns the keys that a manifest must list. An object whose records are still on a disk may not be in one yet. */
+    Set<String> keysOnNoDisk(Disks disks) {
+        Set<String> keys = keys();
+        keys.removeAll(disks.count().keySet());
+        return keys;
+    }
+
     private static void read(Path object, Set<String> keys) {
         try {
             for (var batch : MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(object)))

@@ -179,7 +179,13 @@ final class FinalReader {
                                         .map(place -> new FinalState.Position(
                                                 renamed.apply(place.partition()), place.offset()))
                                         .toList()));
-                copies.add(new FinalState.Copy(restored.name(), records, restored.ends()));
+                Map<TopicPartition, Long> ends = new HashMap<>(restored.ends());
+                ledger.acknowledged(original)
+                        .filter(write ->
+                                write.hasOffset() && restored.uploaded().contains(write.key()))
+                        .forEach(write -> ends.merge(
+                                new TopicPartition(original, write.partition()), write.offset() + 1, Math::max));
+                copies.add(new FinalState.Copy(restored.name(), records, ends));
             }
         }
     }

@@ -63,8 +63,9 @@ final class Ledger {
      * A topic that a restore has reported as restored.
      *
      * @param ends the end offsets in its report, by the partitions of the original
+     * @param uploaded the keys that were only in the bucket before the restore, and that it must therefore include
      */
-    record Restored(String name, String original, Map<TopicPartition, Long> ends) {}
+    record Restored(String name, String original, Map<TopicPartition, Long> ends, Set<String> uploaded) {}
 
     long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs);

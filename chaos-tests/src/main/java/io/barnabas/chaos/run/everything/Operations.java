@@ -22,14 +22,16 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /** Runs the commands of a plan's operations, and confirms the results that they report. For one thread. */
 final class Operations {
 
-    private static final Duration CONFIRMATION = Duration.ofSeconds(10);
     private static final Duration UPGRADE = Duration.ofSeconds(90);
+
+    /** A balanced cluster has no empty node beside one with this many replicas. */
+    private static final int SEVERAL_REPLICAS = 4;
+
     private static final Pattern FOUND = Pattern.compile("(?m)^at:(\\d+):(\\d+)");
 
     private final RandomPlan plan;
@@ -37,15 +39,17 @@ final class Operations {
     private final Ledger ledger;
     private final Site first;
     private final List<Future<?>> background = new ArrayList<>();
+    private final Confirmations confirmations;
 
-    /** Whether a command has ended without success, so that the cluster may still carry it out at any time. */
-    private boolean hasOpenOrder;
+    /** The topics' settings in the exported file, if they are known. */
+    private Optional<Set<String>> exportedSettings = Optional.empty();
 
     Operations(RandomPlan plan, Clusters clusters) {
         this.plan = plan;
         this.clusters = clusters;
         this.ledger = clusters.ledger();
         this.first = clusters.first();
+        this.confirmations = new Confirmations(ledger);
     }
 
     void move(PlanStep step) throws InterruptedException {
@@ -84,7 +88,23 @@ final class Operations {
     }
 
     void balance(PlanStep step) throws InterruptedException {
-        succeeds(first, step, "balance --apply");
+        String command = "balance --apply";
+        // An automatic balancer may begin the next move at once.
+        if (succeeds(first, step, command) && !plan.balanceMode().equals("all") && !clusters.hasFailedOver()) {
+            confirmations.confirm(first, command, this::isBalanced);
+        }
+    }
+
+    /** Whether no move is in progress, and no member is empty while another has several replicas. */
+    private boolean isBalanced(Admin admin) throws InterruptedException, ExecutionException {
+        Map<Integer, Long> counts = Confirmations.replicas(
+                        admin, admin.listTopics().names().get())
+                .stream()
+                .flatMap(Set::stream)
+                .collect(Collectors.groupingBy(node -> node, Collectors.counting()));
+        return admin.listPartitionReassignments().reassignments().get().isEmpty()
+                && (counts.keySet().containsAll(first.machines().members())
+                        || counts.values().stream().allMatch(count -> count < SEVERAL_REPLICAS));
     }
 
     void decommission(int node, PlanStep step) throws InterruptedException {
@@ -139,11 +159,25 @@ final class Operations {
     }
 
     void export(PlanStep step) throws InterruptedException {
-        clusters.primary().terminal().succeeds("export --only topics " + exported(), step.manner());
+        Site site = clusters.primary();
+        Optional<Set<String>> before = confirmations.ask(site, this::settings);
+        boolean isExported = site.terminal().succeeds("export --only topics " + exported(), step.manner());
+        exportedSettings =
+                isExported && before.equals(confirmations.ask(site, this::settings)) ? before : Optional.empty();
     }
 
     void apply(PlanStep step) throws InterruptedException {
-        succeeds(clusters.primary(), step, "apply --yes " + exported());
+        String command = "apply --yes " + exported();
+        if (succeeds(clusters.primary(), step, command) && exportedSettings.isPresent()) {
+            Set<String> wanted = exportedSettings.get();
+            confirmations.confirm(
+                    clusters.primary(), command, admin -> settings(admin).containsAll(wanted));
+        }
+    }
+
+    private Set<String> settings(Admin admin) throws InterruptedException, ExecutionException {
+        return Confirmations.settings(
+                admin, plan.topics().stream().map(PlanTopic::name).toList());
     }
 
     private Path exported() {
@@ -185,6 +219,7 @@ final class Operations {
         String name = step.topic() + "-restored-" + ledger.nowMs();
         String command = "restore " + site.bucket().url() + " --topic " + step.topic() + " --as " + name
                 + " --config retention.ms=-1";
+        Set<String> uploaded = site.bucket().keysOnNoDisk(site.disks());
         for (Terminal.Wait wait : Terminal.Wait.USUAL.in(step.manner())) {
             Terminal.Result result = site.terminal().run(command, wait);
             if (result.exit() == 0) {
@@ -194,7 +229,7 @@ final class Operations {
                         .collect(Collectors.toMap(
                                 row -> new TopicPartition(step.topic(), Integer.parseInt(row.group(1))),
                                 row -> Long.parseLong(row.group(2))));
-                ledger.restored.add(new Ledger.Restored(name, step.topic(), ends));
+                ledger.restored.add(new Ledger.Restored(name, step.topic(), ends, uploaded));
                 return;
             }
         }
@@ -220,41 +255,15 @@ final class Operations {
         } else {
             hasSucceeded = site.terminal().succeeds(command, step.manner());
         }
-        hasOpenOrder |= !hasSucceeded;
+        if (!hasSucceeded) {
+            confirmations.noteOpenOrder();
+        }
         return hasSucceeded;
     }
 
-    /**
-     * Notes whether a result is seen, unless a fault or another command could hide or change it.
-     *
-     * @param result a test of the nodes of each of the topic's partitions
-     */
+    /** @param result a test of the nodes of each of the topic's partitions */
     private void confirm(Site site, String command, String topic, Predicate<List<Set<Integer>>> result)
             throws InterruptedException {
-        if (hasOpenOrder
-                || !site.machines().areWell()
-                || ledger.hasDamage()
-                || site.recoveries().hasRecovered()) {
-            return;
-        }
-        long deadlineMs = ledger.nowMs() + CONFIRMATION.toMillis();
-        try (Admin admin = site.admin()) {
-            boolean isSeen = result.test(replicas(admin, topic));
-            while (!isSeen && ledger.nowMs() < deadlineMs) {
-                Thread.sleep(CONFIRMATION.dividedBy(20));
-                isSeen = result.test(replicas(admin, topic));
-            }
-            ledger.successes.add(new Answers.Success(command, isSeen));
-        } catch (ExecutionException e) {
-            // No answer is no wrong answer.
-        }
-    }
-
-    private static List<Set<Integer>> replicas(Admin admin, String topic)
-            throws InterruptedException, ExecutionException {
-        return admin.describeTopics(List.of(topic)).allTopicNames().get().values().stream()
-                .flatMap(description -> description.partitions().stream())
-                .map(partition -> partition.replicas().stream().map(Node::id).collect(Collectors.toSet()))
-                .toList();
+        confirmations.confirm(site, command, admin -> result.test(Confirmations.replicas(admin, List.of(topic))));
     }
 }

@@ -108,10 +108,8 @@ final class Recoveries {
         String output = "";
         machines.stop(List.of(node));
         ledger.expectLoss();
-        // An object whose records are still on a disk may not be in a manifest yet. Counting also notes the producer
-        // ids.
-        Set<String> uploaded = bucket.keys();
-        uploaded.removeAll(disks.count().keySet());
+        // Reading the disks also notes the producer ids.
+        Set<String> uploaded = bucket.keysOnNoDisk(disks);
         for (Terminal.Wait wait : Terminal.Wait.RECOVERY.in(manner)) {
             String before = history(node);
             Set<String> keys = disks.keysInReplicas(node);
