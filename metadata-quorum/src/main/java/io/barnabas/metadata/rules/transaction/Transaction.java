@@ -120,7 +120,13 @@ final class Transaction {
     }
 
     TransactionSummary summary() {
+        // The producer may already have its next id, while the partitions still wait for markers with this one.
         return new TransactionSummary(
-                id(), state.producer(), state.phase(), state.timeoutMs(), state.startedMs(), Set.copyOf(partitions));
+                id(),
+                state.marker().orElse(state.producer()),
+                state.phase(),
+                state.timeoutMs(),
+                state.startedMs(),
+                Set.copyOf(partitions));
     }
 }

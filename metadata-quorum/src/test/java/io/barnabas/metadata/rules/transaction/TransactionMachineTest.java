@@ -204,7 +204,11 @@ class TransactionMachineTest {
                 .containsExactly(
                         new TransactionEnding("t", new Producer(100, Short.MAX_VALUE), true, 1, true, Set.of(ONE)));
         assertThat(end("t", producer, true)).as("a repeated request").isEqualTo(next);
+        assertThat(summary("t").producer().id())
+                .as("tools must find the owner of the transaction that is still open in the partition")
+                .isEqualTo(producer.id());
         ended();
+        assertThat(summary("t").producer()).isEqualTo(next);
         assertThat(add("t", next, ONE)).isEqualTo(new TransactionResponse.Partitions(Set.of()));
     }
 
@@ -365,9 +369,11 @@ class TransactionMachineTest {
     }
 
     private TransactionPhase phase(String id) {
-        return ((TransactionResponse.Described) call(new TransactionRequest.Describe(id)))
-                .summary()
-                .phase();
+        return summary(id).phase();
+    }
+
+    private TransactionSummary summary(String id) {
+        return ((TransactionResponse.Described) call(new TransactionRequest.Describe(id))).summary();
     }
 
     private void pass(long ms) {
