@@ -2,10 +2,12 @@ package io.barnabas.net.health;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.ProducerEntry;
+import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.net.client.ReplicaCondition;
 import io.barnabas.net.client.ReportJson;
 import io.barnabas.net.client.TaggedFields;
 import io.barnabas.net.health.rules.IdleTransaction;
+import io.barnabas.net.security.access.Access;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -33,10 +35,15 @@ public final class IdleTransactions {
 
     /** Completes with the response when the transactions that have been idle longest are its last tagged field. */
     public static CompletableFuture<DescribeLogDirsResponseData> addTo(
-            DescribeLogDirsResponseData response, List<PartitionReplica> replicas, long nowMs, int version) {
+            DescribeLogDirsResponseData response,
+            List<PartitionReplica> replicas,
+            Access access,
+            long nowMs,
+            int version) {
         // The transactions in a mirror belong to the coordinators of another cluster.
         List<CompletableFuture<List<Found>>> asked = replicas.stream()
                 .filter(replica -> version >= ReplicaCondition.FIRST_VERSION && holdsBack(replica) && !replica.isCopy())
+                .filter(replica -> access.allowsTopic(Operation.READ, replica.topic()))
                 .map(replica -> replica.producers()
                         .thenApply(producers -> idle(replica, producers, nowMs))
                         .exceptionally(_ -> List.of())

@@ -126,6 +126,7 @@ public final class DescribeLogDirsHandler
                 : IdleTransactions.addTo(
                         response,
                         broker.partitions().replicas().stream().filter(wanted).toList(),
+                        context.access().quietly(),
                         broker.nowMs(),
                         context.apiVersion());
     }
