@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -13,6 +14,8 @@ import org.apache.ratis.server.RaftServer;
 
 /** Reads the status of the quorum from this node's Raft division. */
 final class DivisionStatus {
+
+    private static final long SILENT_AFTER_MS = 5_000;
 
     private DivisionStatus() {}
 
@@ -29,6 +32,14 @@ final class DivisionStatus {
                 division.getRaftLog().getLastCommittedIndex(),
                 members(division, RaftPeerRole.FOLLOWER, own),
                 members(division, RaftPeerRole.LISTENER, own));
+    }
+
+    static boolean isLeaderSilent(RaftServer.Division division) {
+        RoleInfoProto role = division.getInfo().getRoleInfoProto();
+        long silentMs = role.hasCandidateInfo()
+                ? role.getRoleElapsedTimeMs()
+                : role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs();
+        return silentMs > Math.max(SILENT_AFTER_MS, 2L * division.properties().maxRpcTimeoutMs());
     }
 
     /** Returns the members that have a role; {@code own} is the last index of this node's log. */

@@ -42,6 +42,14 @@ public interface MetadataQuorum extends AutoCloseable {
     /** The state of the quorum as this node knows it. */
     QuorumStatus status();
 
+    /**
+     * Whether this node has heard from no leader for much longer than an election takes. Its {@link #status} may still name one,
+     * because only a node that stands for election forgets its leader.
+     */
+    default boolean isLeaderSilent() {
+        return false;
+    }
+
     /** The address of this node in its copy of the Raft configuration; empty when it has none. */
     default Optional<String> recordedAddress() {
         return Optional.empty();

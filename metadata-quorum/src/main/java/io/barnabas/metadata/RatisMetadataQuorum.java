@@ -376,6 +376,16 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
     }
 
     @Override
+    public boolean isLeaderSilent() {
+        try {
+            return DivisionStatus.isLeaderSilent(division());
+        } catch (IOException e) {
+            // Without a division, the status names no leader.
+            return false;
+        }
+    }
+
+    @Override
     public Optional<String> recordedAddress() {
         return local.recordedAddress();
     }

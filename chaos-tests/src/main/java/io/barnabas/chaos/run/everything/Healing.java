@@ -222,7 +222,7 @@ final class Healing {
     private boolean recoverQuorum() throws InterruptedException {
         Set<Integer> lost = site.disks().withoutMetadata();
         Optional<Integer> intact = members.stream()
-                .filter(node -> !lost.contains(node))
+                .filter(node -> !lost.contains(node) && !site.recoveries().isLeftOut(node))
                 .min(Comparator.comparing(site.disks()::wasChanged));
         boolean hasFewerVoters = site.recoveries().hasRecovered() || members.size() < RandomPlan.FIRST_NODES;
         if (hasRecoveredQuorum || intact.isEmpty() || lost.size() < (hasFewerVoters ? 1 : 2)) {

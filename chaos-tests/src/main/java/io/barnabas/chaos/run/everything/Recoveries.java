@@ -94,6 +94,11 @@ final class Recoveries {
         return survivor != 0;
     }
 
+    /** Whether the last recovery has left a node out. */
+    boolean isLeftOut(int node) {
+        return hasRecovered() && !history(node).equals(history(survivor));
+    }
+
     /** Recovers the quorum on a node, or on the one that the command names instead. */
     void recoverQuorum(int node, PlanStep.Manner manner) throws InterruptedException {
         Matcher newer = NEWER.matcher(recoverOn(node, manner));
@@ -168,9 +173,8 @@ final class Recoveries {
         if (survivor == 0 || history(survivor).isEmpty()) {
             return false;
         }
-        List<Integer> others = machines.members().stream()
-                .filter(node -> !history(node).equals(history(survivor)))
-                .toList();
+        List<Integer> others =
+                machines.members().stream().filter(this::isLeftOut).toList();
         machines.stop(others);
         kept.addAll(disks.keysInSegments(survivor));
         machines.start(survivor);

@@ -142,8 +142,7 @@ public final class HealthCheck {
                 broker.quorum().status().voters().stream()
                         .map(QuorumStatus.Member::nodeId)
                         .collect(Collectors.toSet()),
-                // A node that has fenced itself is cut off too, but may know a leader.
-                !broker.isCutOff() || broker.quorum().status().leader() >= 0,
+                hasQuorum(),
                 balancing(image, defaults),
                 image.topics().values().stream()
                         .map(topic -> ClusterLayout.Topic.of(
@@ -155,6 +154,12 @@ public final class HealthCheck {
                                                 .toList())
                                 .holdingDeletions(DeletionHold.covers(image, topic.id())))
                         .toList());
+    }
+
+    private boolean hasQuorum() {
+        // A node that has fenced itself is cut off too, but may know a leader.
+        return (!broker.isCutOff() || broker.quorum().status().leader() >= 0)
+                && !broker.quorum().isLeaderSilent();
     }
 
     private static ClusterLayout.Balancing balancing(MetadataImage image, Map<String, String> settings) {

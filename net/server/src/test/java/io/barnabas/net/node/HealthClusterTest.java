@@ -71,6 +71,13 @@ class HealthClusterTest {
             });
             assertThat(site.get("/health").statusCode()).isEqualTo(503);
             assertThat(site.get("/health/ready").statusCode()).isEqualTo(200);
+
+            Site withoutVote =
+                    new Site(http, URI.create("http://" + nodes.config(2).http().listener()));
+            assertThat(withoutVote.kinds()).doesNotContain("no_quorum");
+            nodes.stop(1);
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(withoutVote.kinds()).contains("no_quorum"));
         }
     }
 
