@@ -77,7 +77,8 @@ public record QuorumSurvey(
         }
         List<Integer> left = holders().stream().filter(voters::contains).toList();
         return Optional.of("a majority of the voters " + new TreeSet<>(voters) + " still have their metadata: " + left
-                + ". The quorum needs no recovery; start this node, and the voters will elect a leader");
+                + ". The quorum needs no recovery; start this node, and the voters will elect a leader. If they elect none,"
+                + " a voter may run on an outdated disk; see docs/operate/recover/metadata-lost-on-a-node.md");
     }
 
     private boolean hasMajority(Set<Integer> of) {

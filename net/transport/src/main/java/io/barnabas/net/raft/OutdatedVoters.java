@@ -69,8 +69,7 @@ final class OutdatedVoters {
                     group(division).writeIfDue(division);
                 }
             } catch (IOException | RuntimeException e) {
-                // The division closes, or the disk fails, which Ratis reports for its log.
-                LOG.debug("the progress of the voters was not stored", e);
+                LOG.debug("the division closes, so the progress of the voters was not stored", e);
             }
         }
     }
@@ -139,15 +138,14 @@ final class OutdatedVoters {
         return voters;
     }
 
-    private Group group(RaftServer.Division division) throws IOException {
-        RaftGroupId id = division.getMemberId().getGroupId();
-        Group known = groups.get(id);
-        if (known != null) {
-            return known;
-        }
-        Group read = new Group(
-                division.getRaftStorage().getStorageDir().getRoot().toPath().resolve(VoterProgress.FILE));
-        return groups.computeIfAbsent(id, _ -> read);
+    private Group group(RaftServer.Division division) {
+        return groups.computeIfAbsent(
+                division.getMemberId().getGroupId(),
+                _ -> new Group(division.getRaftStorage()
+                        .getStorageDir()
+                        .getRoot()
+                        .toPath()
+                        .resolve(VoterProgress.FILE)));
     }
 
     /** The progress of one group's voters, and its file. */
@@ -161,11 +159,24 @@ final class OutdatedVoters {
         private VoterProgress written;
         private long writtenConfiguration = RaftLog.INVALID_LOG_INDEX;
         private long writtenNs = System.nanoTime();
+        private boolean isFailing;
 
-        Group(Path file) throws IOException {
+        Group(Path file) {
             this.file = file;
-            this.progress = VoterProgress.read(file);
+            this.progress = read(file);
             this.written = progress;
+        }
+
+        private static VoterProgress read(Path file) {
+            try {
+                return VoterProgress.read(file);
+            } catch (IOException e) {
+                LOG.warn(
+                        "cannot read {}, so no outdated disk is recognized until there is a leader: {}",
+                        file,
+                        e.toString());
+                return VoterProgress.NONE;
+            }
         }
 
         synchronized VoterProgress update(RaftServer.Division division) {
@@ -182,15 +193,30 @@ final class OutdatedVoters {
             return progress;
         }
 
-        void writeIfDue(RaftServer.Division division) throws IOException {
+        void writeIfDue(RaftServer.Division division) {
             long configuration = division.getRaftConf().getLogEntryIndex();
             VoterProgress now = update(division);
             boolean isDue = configuration != writtenConfiguration || System.nanoTime() - writtenNs >= WRITE_PAUSE_NS;
             if (isDue && !now.equals(written)) {
-                now.write(file);
-                written = now;
+                write(now);
                 writtenConfiguration = configuration;
                 writtenNs = System.nanoTime();
+            }
+        }
+
+        private void write(VoterProgress now) {
+            try {
+                now.write(file);
+                written = now;
+                isFailing = false;
+            } catch (IOException e) {
+                if (!isFailing) {
+                    LOG.warn(
+                            "cannot write {}, so an outdated disk may not be recognized after a restart: {}",
+                            file,
+                            e.toString());
+                }
+                isFailing = true;
             }
         }
     }

@@ -112,6 +112,22 @@ class OutdatedVotersTest {
     }
 
     @Test
+    void aNodeThatCannotUseItsFileIsStillElected() throws IOException {
+        servers.stop("1");
+        commit("newest", "2", "3");
+        servers.stop("2");
+        servers.stop("3");
+        Files.deleteIfExists(progressOf3());
+        Files.createDirectories(progressOf3().resolve("obstacle"));
+        servers.start("1");
+        servers.start("3");
+
+        commit("after", "1", "3");
+
+        assertThat(warnings.getFirst()).contains("cannot read", VoterProgress.FILE);
+    }
+
+    @Test
     void aFollowerReportsALeaderThatLacksItsCommittedEntries() throws IOException {
         // Node 3 cannot know that this copy is outdated.
         servers.stop("3");
@@ -155,11 +171,14 @@ class OutdatedVotersTest {
         commit("seen " + voter, voter);
         TermIndex before = servers.division(voter).getRaftLog().getLastEntryTermIndex();
         commit("stored " + voter, voter);
-        Path file = directory
+        await().atMost(TIMEOUT).until(() -> VoterProgress.read(progressOf3()).isOutdated(voter, before));
+    }
+
+    private Path progressOf3() {
+        return directory
                 .resolve("3")
                 .resolve(servers.group.getGroupId().getUuid().toString())
                 .resolve(VoterProgress.FILE);
-        await().atMost(TIMEOUT).until(() -> VoterProgress.read(file).isOutdated(voter, before));
     }
 
     private void keepCopy(String id) throws IOException {
