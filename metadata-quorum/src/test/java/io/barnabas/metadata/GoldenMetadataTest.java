@@ -51,6 +51,7 @@ import io.barnabas.metadata.rules.transaction.Producer;
 import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import io.barnabas.metadata.rules.transaction.TransactionPhase;
 import io.barnabas.metadata.rules.transaction.TransactionRecord;
+import io.barnabas.seeds.GoldenBytes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package io.barnabas.metadata;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.seeds.OwnPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -10,6 +10,7 @@ import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.FormerBatches;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.log.rules.ProducerLedger;
+import io.barnabas.seeds.GoldenBytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -12,7 +12,7 @@ import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.JoinMark;
 import io.barnabas.net.node.data.PeersFile;
 import io.barnabas.net.node.settings.NodeConfig;
-import io.barnabas.net.testing.OwnPorts;
+import io.barnabas.seeds.OwnPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ import io.barnabas.net.security.login.Login;
 import io.barnabas.net.security.login.LoginAudit;
 import io.barnabas.net.security.login.LoginFailedException;
 import io.barnabas.net.security.login.Mechanisms;
-import io.barnabas.net.testing.OwnPorts;
+import io.barnabas.seeds.OwnPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,7 +4,7 @@ import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
-import io.barnabas.net.testing.OwnPorts;
+import io.barnabas.seeds.OwnPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

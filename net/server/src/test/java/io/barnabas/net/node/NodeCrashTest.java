@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.settings.NodeConfig;
-import io.barnabas.net.testing.OwnPorts;
+import io.barnabas.seeds.OwnPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.net.node.data.OfflineLogs;
 import io.barnabas.net.node.settings.NodeConfig;
-import io.barnabas.net.testing.OwnPorts;
+import io.barnabas.seeds.OwnPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -25,7 +25,7 @@ import io.barnabas.net.proto.RelayQuestion;
 import io.barnabas.net.proto.RouteMessage;
 import io.barnabas.net.proto.TransactionAnswer;
 import io.barnabas.net.proto.UntoldMessage;
-import io.barnabas.net.testing.GoldenBytes;
+import io.barnabas.seeds.GoldenBytes;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

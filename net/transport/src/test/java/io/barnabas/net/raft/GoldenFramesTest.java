@@ -6,7 +6,7 @@ import io.barnabas.net.frame.ArrivedFrame;
 import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.frame.FrameReader;
 import io.barnabas.net.raft.RaftTransportConfig.ServerKind;
-import io.barnabas.net.testing.GoldenBytes;
+import io.barnabas.seeds.GoldenBytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;

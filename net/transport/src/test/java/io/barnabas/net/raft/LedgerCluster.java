@@ -3,7 +3,7 @@ package io.barnabas.net.raft;
 import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.raft.RaftTransportConfig.ServerKind;
 import io.barnabas.net.raft.RaftTransportConfig.Window;
-import io.barnabas.net.testing.OwnPorts;
+import io.barnabas.seeds.OwnPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.raft.RaftTransport.ConnectionHook;
 import io.barnabas.net.raft.RaftTransportConfig.ServerKind;
 import io.barnabas.net.raft.RaftTransportConfig.Window;
-import io.barnabas.net.testing.OwnPorts;
+import io.barnabas.seeds.OwnPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

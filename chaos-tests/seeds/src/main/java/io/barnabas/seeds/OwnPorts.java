@@ -1,4 +1,4 @@
-package io.barnabas.metadata;
+package io.barnabas.seeds;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * find its port free when it comes back, whatever the tests of other processes start meanwhile. Each process claims a block
  * of ports by listening on the first. They are below those that the system gives to outgoing connections.
  */
-final class OwnPorts {
+public final class OwnPorts {
 
     private static final int FIRST = 10_000;
     private static final int BLOCK = 200;
@@ -36,7 +36,7 @@ final class OwnPorts {
     }
 
     /** Returns free ports. They are given to others again when all of the block were. */
-    static synchronized List<Integer> take(int count) {
+    public static synchronized List<Integer> take(int count) {
         return IntStream.generate(() -> CLAIM.getLocalPort() + 1 + taken++ % (BLOCK - 1))
                 .limit(BLOCK)
                 .filter(OwnPorts::isFree)

@@ -1,4 +1,4 @@
-package io.barnabas.metadata;
+package io.barnabas.seeds;
 
 import java.io.InputStream;
 import java.util.HexFormat;
@@ -11,22 +11,22 @@ import org.assertj.core.api.SoftAssertions;
  * Bytes that a release has written, by name, in a file beside a test. This one must write the same and read them to the same
  * values. Lines never change; what is new gets one of its own, which the failure shows.
  */
-final class GoldenBytes {
+public final class GoldenBytes {
 
     private GoldenBytes() {}
 
     /** Reads what was written. */
     @FunctionalInterface
-    interface Reader {
+    public interface Reader {
         Object read(byte[] bytes) throws Exception;
     }
 
     /** What stands under a name: a value, and how this release writes and reads it. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Sample(String name, Object value, byte[] written, Reader reader) {}
+    public record Sample(String name, Object value, byte[] written, Reader reader) {}
 
     /** Fails with every sample that is not as it was. */
-    static void hold(Class<?> test, String file, List<Sample> samples) throws Exception {
+    public static void hold(Class<?> test, String file, List<Sample> samples) throws Exception {
         Properties golden = new Properties();
         try (InputStream in = test.getResourceAsStream(file)) {
             golden.load(in);
