@@ -168,7 +168,7 @@
         <excludes>
           <exclude>examples/**</exclude>
         </excludes>
-        <targetPath>io/barnabas/net/manual/docs</targetPath>
+        <targetPath>io/barnabas/net/feature/console/manual/docs</targetPath>
       </resource>
     </resources>
     <plugins>

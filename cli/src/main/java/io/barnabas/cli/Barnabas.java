@@ -42,7 +42,7 @@ import io.barnabas.cli.topic.TopicCommand;
 import io.barnabas.cli.transaction.TransactionCommand;
 import io.barnabas.cli.upgrade.UpgradeCommand;
 import io.barnabas.net.Causes;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.barnabas.cli;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.net.text.PropertiesText;
+import io.barnabas.net.common.text.PropertiesText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,7 +2,7 @@ package io.barnabas.cli;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.net.manual.Manual;
+import io.barnabas.net.feature.console.manual.Manual;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

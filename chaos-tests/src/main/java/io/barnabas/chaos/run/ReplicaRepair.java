@@ -3,7 +3,7 @@ package io.barnabas.chaos.run;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.ReplicaConditions;
-import io.barnabas.net.client.ReplicaCondition;
+import io.barnabas.net.admin.report.ReplicaCondition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.net.balance.rules.BalanceReport;
-import io.barnabas.net.client.ReportJson;
+import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.feature.balance.rules.BalanceReport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

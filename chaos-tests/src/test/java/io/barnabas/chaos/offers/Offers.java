@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.cli.testing.BarnabasExtension;
-import io.barnabas.net.config.GroupConfigs;
-import io.barnabas.net.config.NodeKeys;
-import io.barnabas.net.config.Setting;
-import io.barnabas.net.config.TopicConfigs;
-import io.barnabas.net.kafka.Api;
-import io.barnabas.net.kafka.Broker;
-import io.barnabas.net.kafka.BrokerSettings;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.BrokerSettings;
+import io.barnabas.net.broker.connection.Api;
+import io.barnabas.net.common.config.GroupConfigs;
+import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.common.config.Setting;
+import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.node.KafkaApis;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
@@ -144,7 +144,7 @@ final class Offers {
 
     private static SortedSet<String> http() throws IOException {
         Offers offers = new Offers();
-        JsonNode description = new ObjectMapper().readTree(resource("http/console/openapi.json"));
+        JsonNode description = new ObjectMapper().readTree(resource("feature/console/assets/openapi.json"));
         for (JsonNode reference : description.findParents("$ref")) {
             // The pointer follows a '#'.
             String pointer = ((ObjectNode) reference).remove("$ref").asText().substring(1);
@@ -228,7 +228,7 @@ final class Offers {
 
     /** Returns the metrics that the manual lists. A test of the metrics checks that this list is complete. */
     private static SortedSet<String> metrics() throws IOException {
-        return METRIC.matcher(resource("manual/docs/reference/metrics.md"))
+        return METRIC.matcher(resource("feature/console/manual/docs/reference/metrics.md"))
                 .results()
                 .map(found -> found.group())
                 .collect(Collectors.toCollection(TreeSet::new));

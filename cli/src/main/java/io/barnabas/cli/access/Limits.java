@@ -1,7 +1,7 @@
 package io.barnabas.cli.access;
 
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.net.text.AmountText;
+import io.barnabas.net.common.text.AmountText;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

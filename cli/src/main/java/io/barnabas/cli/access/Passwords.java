@@ -4,7 +4,7 @@ import io.barnabas.cli.secure.NodeSecurity;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.net.text.UserText;
+import io.barnabas.net.common.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

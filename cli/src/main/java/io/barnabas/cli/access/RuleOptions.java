@@ -1,6 +1,6 @@
 package io.barnabas.cli.access;
 
-import io.barnabas.net.text.PrincipalText;
+import io.barnabas.net.common.text.PrincipalText;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;

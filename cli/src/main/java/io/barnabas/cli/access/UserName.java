@@ -1,9 +1,9 @@
 package io.barnabas.cli.access;
 
-import static io.barnabas.net.text.PrincipalText.USER;
+import static io.barnabas.net.common.text.PrincipalText.USER;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.text.PrincipalText;
+import io.barnabas.net.common.text.PrincipalText;
 import java.util.Set;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

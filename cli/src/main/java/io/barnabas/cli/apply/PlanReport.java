@@ -6,7 +6,7 @@ import io.barnabas.cli.apply.rules.ConfigurationFile;
 import io.barnabas.cli.apply.rules.Mistake;
 import io.barnabas.cli.apply.rules.Stage;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.barnabas.cli.aside;
 
 import io.barnabas.cli.aside.rules.RestorableLog;
-import io.barnabas.net.client.SetAsideMessages.Action;
-import io.barnabas.net.client.SetAsideMessages.Answer;
-import io.barnabas.net.client.SetAsideMessages.Contents;
-import io.barnabas.net.client.SetAsideMessages.Log;
-import io.barnabas.net.client.SetAsideMessages.Part;
-import io.barnabas.net.client.SetAsideMessages.Query;
+import io.barnabas.net.admin.message.SetAsideMessages.Action;
+import io.barnabas.net.admin.message.SetAsideMessages.Answer;
+import io.barnabas.net.admin.message.SetAsideMessages.Contents;
+import io.barnabas.net.admin.message.SetAsideMessages.Log;
+import io.barnabas.net.admin.message.SetAsideMessages.Part;
+import io.barnabas.net.admin.message.SetAsideMessages.Query;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -5,8 +5,8 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.net.client.SetAsideMessages.Listing;
-import io.barnabas.net.client.SetAsideMessages.Log;
+import io.barnabas.net.admin.message.SetAsideMessages.Listing;
+import io.barnabas.net.admin.message.SetAsideMessages.Log;
 import java.io.PrintWriter;
 import java.util.List;
 

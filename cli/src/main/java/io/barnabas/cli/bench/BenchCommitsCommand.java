@@ -7,7 +7,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Pause;
-import io.barnabas.net.client.KafkaConnection;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

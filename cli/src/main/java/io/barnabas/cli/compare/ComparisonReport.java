@@ -2,9 +2,9 @@ package io.barnabas.cli.compare;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
-import io.barnabas.net.compare.rules.Comparison;
-import io.barnabas.net.compare.rules.Difference;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.feature.copy.compare.rules.Comparison;
+import io.barnabas.net.feature.copy.compare.rules.Difference;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;

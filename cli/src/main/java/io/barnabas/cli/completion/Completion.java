@@ -1,7 +1,7 @@
 package io.barnabas.cli.completion;
 
 import io.barnabas.cli.completion.rules.TypedLine;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

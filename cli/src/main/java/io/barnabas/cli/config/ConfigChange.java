@@ -3,7 +3,7 @@ package io.barnabas.cli.config;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
-import io.barnabas.net.config.DynamicKeys;
+import io.barnabas.net.common.config.DynamicKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

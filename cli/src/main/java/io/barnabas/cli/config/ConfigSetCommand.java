@@ -3,7 +3,7 @@ package io.barnabas.cli.config;
 import io.barnabas.cli.shared.ChangeReport;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Confirmation;
-import io.barnabas.net.text.PropertiesText;
+import io.barnabas.net.common.text.PropertiesText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.barnabas.cli.config;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

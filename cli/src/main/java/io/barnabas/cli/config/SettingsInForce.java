@@ -1,7 +1,7 @@
 package io.barnabas.cli.config;
 
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.net.config.rules.SettingLosses;
+import io.barnabas.net.common.config.rules.SettingLosses;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.barnabas.cli.config;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.Causes;
-import io.barnabas.net.config.SettingText;
+import io.barnabas.net.common.config.SettingText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -2,14 +2,14 @@ package io.barnabas.cli.follow;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.net.compare.ClusterException;
-import io.barnabas.net.compare.ClusterReader;
-import io.barnabas.net.compare.ComparedCopy;
-import io.barnabas.net.compare.RecordReader;
-import io.barnabas.net.compare.rules.Description;
-import io.barnabas.net.compare.rules.Item;
-import io.barnabas.net.compare.rules.RecordTally;
-import io.barnabas.net.config.DynamicKeys;
+import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.net.feature.copy.compare.ClusterException;
+import io.barnabas.net.feature.copy.compare.ClusterReader;
+import io.barnabas.net.feature.copy.compare.ComparedCopy;
+import io.barnabas.net.feature.copy.compare.RecordReader;
+import io.barnabas.net.feature.copy.compare.rules.Description;
+import io.barnabas.net.feature.copy.compare.rules.Item;
+import io.barnabas.net.feature.copy.compare.rules.RecordTally;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

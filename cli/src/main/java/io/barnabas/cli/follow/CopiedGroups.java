@@ -1,10 +1,10 @@
 package io.barnabas.cli.follow;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.compare.ClusterReader;
-import io.barnabas.net.compare.rules.Item;
-import io.barnabas.net.mirror.SourceGroups;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.feature.copy.compare.ClusterReader;
+import io.barnabas.net.feature.copy.compare.rules.Item;
+import io.barnabas.net.feature.copy.mirror.SourceGroups;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.follow;
 
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.net.client.CopiedBatches;
+import io.barnabas.net.feature.copy.batch.CopiedBatches;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

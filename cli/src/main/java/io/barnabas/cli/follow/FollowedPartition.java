@@ -2,8 +2,8 @@ package io.barnabas.cli.follow;
 
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.rules.Work;
-import io.barnabas.net.mirror.MirrorPartition;
-import io.barnabas.net.mirror.MirrorProblem;
+import io.barnabas.net.feature.copy.mirror.MirrorPartition;
+import io.barnabas.net.feature.copy.mirror.MirrorProblem;
 import java.util.Optional;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;

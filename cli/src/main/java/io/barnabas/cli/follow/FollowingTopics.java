@@ -1,15 +1,15 @@
 package io.barnabas.cli.follow;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.compare.ClusterException;
-import io.barnabas.net.compare.ClusterReader;
-import io.barnabas.net.config.TopicConfigs;
-import io.barnabas.net.mirror.CopiedTopics;
-import io.barnabas.net.mirror.TopicDestination;
-import io.barnabas.net.mirror.TopicFinding;
-import io.barnabas.net.mirror.rules.CopySettings.Value;
-import io.barnabas.net.mirror.rules.SettingChanges;
-import io.barnabas.net.mirror.rules.TopicSelection;
+import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.feature.copy.compare.ClusterException;
+import io.barnabas.net.feature.copy.compare.ClusterReader;
+import io.barnabas.net.feature.copy.mirror.CopiedTopics;
+import io.barnabas.net.feature.copy.mirror.TopicDestination;
+import io.barnabas.net.feature.copy.mirror.TopicFinding;
+import io.barnabas.net.feature.copy.mirror.rules.CopySettings.Value;
+import io.barnabas.net.feature.copy.mirror.rules.SettingChanges;
+import io.barnabas.net.feature.copy.mirror.rules.TopicSelection;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,14 +2,15 @@ package io.barnabas.cli.follow;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.net.client.CopiedBatches;
-import io.barnabas.net.client.KafkaConnection;
-import io.barnabas.net.compare.ClusterException;
-import io.barnabas.net.compare.ClusterReader;
-import io.barnabas.net.compare.RecordReader;
-import io.barnabas.net.compare.rules.RecordTally.Range;
-import io.barnabas.net.mirror.Destination;
-import io.barnabas.net.mirror.rules.Overlap;
+import io.barnabas.cli.records.Tail;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.feature.copy.batch.CopiedBatches;
+import io.barnabas.net.feature.copy.compare.ClusterException;
+import io.barnabas.net.feature.copy.compare.ClusterReader;
+import io.barnabas.net.feature.copy.compare.RecordReader;
+import io.barnabas.net.feature.copy.compare.rules.RecordTally.Range;
+import io.barnabas.net.feature.copy.mirror.Destination;
+import io.barnabas.net.feature.copy.mirror.rules.Overlap;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

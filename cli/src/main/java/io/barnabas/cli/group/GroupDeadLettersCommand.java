@@ -5,7 +5,7 @@ import io.barnabas.cli.records.Decoding;
 import io.barnabas.cli.records.RecordText;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.client.BytesText;
+import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.schema.format.DecodedRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

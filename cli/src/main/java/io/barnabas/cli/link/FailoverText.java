@@ -1,12 +1,12 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.link.failover.rules.FailoverReport;
-import io.barnabas.net.link.failover.rules.FailoverReport.Obstacle;
-import io.barnabas.net.link.failover.rules.FailoverReport.Outcome;
-import io.barnabas.net.link.failover.rules.FailoverReport.Partition;
-import io.barnabas.net.text.Controls;
-import io.barnabas.net.text.Words;
+import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
+import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport.Obstacle;
+import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport.Outcome;
+import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport.Partition;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.link.message.LinkChange;
-import io.barnabas.net.link.message.LinkRequest;
-import io.barnabas.net.link.message.LinkRequest.Action;
-import io.barnabas.net.link.message.LinkSpec;
+import io.barnabas.net.feature.copy.link.message.LinkChange;
+import io.barnabas.net.feature.copy.link.message.LinkRequest;
+import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
+import io.barnabas.net.feature.copy.link.message.LinkSpec;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,10 +2,10 @@ package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.client.ReportJson;
-import io.barnabas.net.link.message.LinkRequest;
-import io.barnabas.net.link.message.LinkRequest.Action;
-import io.barnabas.net.link.message.LinkView;
+import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.feature.copy.link.message.LinkRequest;
+import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
+import io.barnabas.net.feature.copy.link.message.LinkView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.net.link.message.LinkRequest;
-import io.barnabas.net.link.message.LinkRequest.Action;
-import io.barnabas.net.link.message.LinkView;
+import io.barnabas.net.feature.copy.link.message.LinkRequest;
+import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
+import io.barnabas.net.feature.copy.link.message.LinkView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;

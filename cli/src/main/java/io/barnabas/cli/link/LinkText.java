@@ -1,10 +1,10 @@
 package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.client.ReportJson;
-import io.barnabas.net.link.message.LinkChange;
-import io.barnabas.net.link.message.LinkView;
-import io.barnabas.net.text.Words;
+import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.copy.link.message.LinkChange;
+import io.barnabas.net.feature.copy.link.message.LinkView;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine;

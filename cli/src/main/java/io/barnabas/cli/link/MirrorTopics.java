@@ -2,9 +2,9 @@ package io.barnabas.cli.link;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.link.message.LinkRequest;
-import io.barnabas.net.link.message.LinkRequest.Action;
-import io.barnabas.net.link.status.rules.LinkStatus;
+import io.barnabas.net.feature.copy.link.message.LinkRequest;
+import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
+import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;

@@ -2,8 +2,8 @@ package io.barnabas.cli.local;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.net.config.HostPort;
-import io.barnabas.net.config.NodeKeys;
+import io.barnabas.net.common.config.HostPort;
+import io.barnabas.net.common.config.NodeKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,14 +2,14 @@ package io.barnabas.cli.local;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.net.config.HostPort;
-import io.barnabas.net.config.SecurityKeys;
+import io.barnabas.net.common.config.HostPort;
+import io.barnabas.net.common.config.SecurityKeys;
+import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.settings.InvalidNodeConfigException;
 import io.barnabas.net.node.settings.NodeConfig;
-import io.barnabas.net.text.PropertiesText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.barnabas.cli.local;
 
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.util.regex.Pattern;
 
 /**

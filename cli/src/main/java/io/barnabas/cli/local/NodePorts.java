@@ -2,7 +2,7 @@ package io.barnabas.cli.local;
 
 import io.barnabas.cli.secure.SettingsText;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.config.HostPort;
+import io.barnabas.net.common.config.HostPort;
 import java.util.Collection;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.local;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.config.HostPort;
+import io.barnabas.net.common.config.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

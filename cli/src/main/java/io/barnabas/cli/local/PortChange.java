@@ -1,8 +1,8 @@
 package io.barnabas.cli.local;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.config.HostPort;
-import io.barnabas.net.config.Voter;
+import io.barnabas.net.common.config.HostPort;
+import io.barnabas.net.common.config.Voter;
 import io.barnabas.net.node.data.DurableFile;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.barnabas.cli.local;
 
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.net.config.HostPort;
-import io.barnabas.net.config.NodeKeys;
-import io.barnabas.net.config.SecurityKeys;
+import io.barnabas.net.common.config.HostPort;
+import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.common.config.SecurityKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -5,7 +5,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.net.client.KafkaConnection;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

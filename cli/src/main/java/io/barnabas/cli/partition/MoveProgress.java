@@ -6,7 +6,7 @@ import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.Progress;
-import io.barnabas.net.client.ReplicaCondition;
+import io.barnabas.net.admin.report.ReplicaCondition;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

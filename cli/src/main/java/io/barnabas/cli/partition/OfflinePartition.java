@@ -1,9 +1,9 @@
 package io.barnabas.cli.partition;
 
-import io.barnabas.net.client.ReplicaRemains;
-import io.barnabas.net.client.rules.SurvivorRule;
-import io.barnabas.net.health.rules.PartitionHealth;
-import io.barnabas.net.health.rules.ReplicaHealth;
+import io.barnabas.net.admin.report.ReplicaRemains;
+import io.barnabas.net.broker.health.rules.PartitionHealth;
+import io.barnabas.net.broker.health.rules.ReplicaHealth;
+import io.barnabas.net.common.rules.SurvivorRule;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -8,7 +8,7 @@ import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Permissions;
 import io.barnabas.cli.shared.Sizes;
-import io.barnabas.net.client.ReplicaCondition;
+import io.barnabas.net.admin.report.ReplicaCondition;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

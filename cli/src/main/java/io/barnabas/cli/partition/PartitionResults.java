@@ -5,7 +5,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -11,7 +11,7 @@ import io.barnabas.cli.shared.From;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.ReplicaConditions;
-import io.barnabas.net.client.RemoteCondition;
+import io.barnabas.net.admin.report.RemoteCondition;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.barnabas.cli.partition;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.ReplicaConditions;
 import io.barnabas.cli.shared.rules.Work;
-import io.barnabas.net.client.ReplicaCondition;
+import io.barnabas.net.admin.report.ReplicaCondition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.config.Voter;
+import io.barnabas.net.common.config.Voter;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectory;

@@ -4,7 +4,7 @@ import io.barnabas.cli.shared.ChangeReport;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
-import io.barnabas.net.config.DynamicKeys;
+import io.barnabas.net.common.config.DynamicKeys;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

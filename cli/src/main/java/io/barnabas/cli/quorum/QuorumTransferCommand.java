@@ -2,7 +2,7 @@ package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.client.KafkaConnection;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.shared.Counts;
-import io.barnabas.net.client.HistoryNotes;
+import io.barnabas.net.common.rules.HistoryNotes;
+import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.node.recovery.QuorumRecovery;
 import io.barnabas.net.node.recovery.RecoveredOffsets;
 import io.barnabas.net.node.recovery.RecoveryPlan;
-import io.barnabas.net.text.Controls;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.records;
 
-import io.barnabas.net.client.BytesText;
+import io.barnabas.net.common.record.BytesText;
 import org.apache.kafka.common.header.Header;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.records;
 
-import io.barnabas.net.text.UserText;
+import io.barnabas.net.common.text.UserText;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -3,7 +3,7 @@ package io.barnabas.cli.records;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Program;
-import io.barnabas.net.config.GroupConfigs;
+import io.barnabas.net.common.config.GroupConfigs;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.records;
 
-import io.barnabas.net.client.BytesText;
-import io.barnabas.net.client.JsonField;
+import io.barnabas.net.common.record.BytesText;
+import io.barnabas.net.common.record.JsonField;
 import io.barnabas.net.schema.format.DecodedRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;

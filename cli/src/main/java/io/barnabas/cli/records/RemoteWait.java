@@ -4,7 +4,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.ReplicaConditions;
-import io.barnabas.net.client.RemoteCondition;
+import io.barnabas.net.admin.report.RemoteCondition;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.barnabas.cli.records;
 
 import io.barnabas.cli.shared.Durations;
-import io.barnabas.net.delay.header.ScheduleHeaders;
-import io.barnabas.net.text.TimeText;
+import io.barnabas.net.common.text.TimeText;
+import io.barnabas.net.feature.delay.header.ScheduleHeaders;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.records;
 
-import io.barnabas.net.client.RecordSearch;
-import io.barnabas.net.client.RecordSearch.Found;
+import io.barnabas.net.common.record.RecordSearch;
+import io.barnabas.net.common.record.RecordSearch.Found;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.barnabas.cli.records;
 
 import io.barnabas.cli.shared.Durations;
-import io.barnabas.net.find.rules.FindRequest;
-import io.barnabas.net.find.rules.Findings;
-import io.barnabas.net.find.rules.KeyFormat;
-import io.barnabas.net.find.rules.Match;
-import io.barnabas.net.text.Controls;
-import io.barnabas.net.text.Words;
+import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.find.rules.FindRequest;
+import io.barnabas.net.feature.find.rules.Findings;
+import io.barnabas.net.feature.find.rules.KeyFormat;
+import io.barnabas.net.feature.find.rules.Match;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;

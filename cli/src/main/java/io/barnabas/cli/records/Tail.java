@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.From;
 import io.barnabas.cli.shared.PartitionRef;
-import io.barnabas.net.client.RecordSearch;
+import io.barnabas.net.common.record.RecordSearch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

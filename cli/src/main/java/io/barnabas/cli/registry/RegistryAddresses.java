@@ -2,8 +2,8 @@ package io.barnabas.cli.registry;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.config.HostPort;
-import io.barnabas.net.config.NodeKeys;
+import io.barnabas.net.common.config.HostPort;
+import io.barnabas.net.common.config.NodeKeys;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;

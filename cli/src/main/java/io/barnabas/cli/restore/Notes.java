@@ -1,7 +1,7 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.shared.Progress;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -1,8 +1,8 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.compare.rules.Comparison;
-import io.barnabas.net.compare.rules.Difference;
+import io.barnabas.net.feature.copy.compare.rules.Comparison;
+import io.barnabas.net.feature.copy.compare.rules.Difference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.barnabas.cli.restore;
 
 import io.barnabas.cli.restore.rules.Uploads;
-import io.barnabas.net.backup.MetadataBackup;
-import io.barnabas.net.backup.read.PartitionBackup;
-import io.barnabas.net.backup.read.StoredCluster;
-import io.barnabas.net.backup.rules.BackupEntry;
+import io.barnabas.net.feature.backup.MetadataBackup;
+import io.barnabas.net.feature.backup.read.PartitionBackup;
+import io.barnabas.net.feature.backup.read.StoredCluster;
+import io.barnabas.net.feature.backup.rules.BackupEntry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

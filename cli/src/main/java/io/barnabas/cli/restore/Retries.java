@@ -4,7 +4,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.net.Causes;
-import io.barnabas.net.backup.read.BackupStore;
+import io.barnabas.net.feature.backup.read.BackupStore;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;

@@ -6,7 +6,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.Shutdown;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;

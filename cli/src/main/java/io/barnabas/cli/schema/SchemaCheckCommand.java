@@ -6,7 +6,7 @@ import io.barnabas.cli.registry.RegistryOptions;
 import io.barnabas.cli.registry.VersionRef;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.barnabas.cli.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.cli.registry.RegistryClient;
+import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.common.text.Spelling;
 import io.barnabas.net.schema.rules.Subject;
-import io.barnabas.net.text.Controls;
-import io.barnabas.net.text.Spelling;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.secure;
 
-import io.barnabas.net.text.PropertiesText;
+import io.barnabas.net.common.text.PropertiesText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;

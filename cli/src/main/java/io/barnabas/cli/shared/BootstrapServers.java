@@ -1,7 +1,7 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.config.HostPort;
-import io.barnabas.net.config.Voter;
+import io.barnabas.net.common.config.HostPort;
+import io.barnabas.net.common.config.Voter;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.text.Words;
+import io.barnabas.net.common.text.Words;
 
 /** Formats numbers of things for sentences. */
 public final class Counts {

@@ -1,7 +1,7 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.text.DurationText;
-import io.barnabas.net.text.Words;
+import io.barnabas.net.common.text.DurationText;
+import io.barnabas.net.common.text.Words;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -1,12 +1,12 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.client.KafkaConnection;
-import io.barnabas.net.client.ReplicaCondition;
-import io.barnabas.net.config.TopicConfigs;
-import io.barnabas.net.health.Survey;
-import io.barnabas.net.health.rules.ClusterLayout;
-import io.barnabas.net.health.rules.HealthRule;
-import io.barnabas.net.health.rules.Verdict;
+import io.barnabas.net.admin.report.ReplicaCondition;
+import io.barnabas.net.broker.health.Survey;
+import io.barnabas.net.broker.health.rules.ClusterLayout;
+import io.barnabas.net.broker.health.rules.HealthRule;
+import io.barnabas.net.broker.health.rules.Verdict;
+import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.barnabas.cli.shared;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.barnabas.net.Causes;
-import io.barnabas.net.compare.ClusterException;
+import io.barnabas.net.feature.copy.compare.ClusterException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;

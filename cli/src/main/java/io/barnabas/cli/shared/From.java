@@ -1,7 +1,7 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.text.DurationText;
-import io.barnabas.net.text.TimeText;
+import io.barnabas.net.common.text.DurationText;
+import io.barnabas.net.common.text.TimeText;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.text.Words;
+import io.barnabas.net.common.text.Words;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.barnabas.cli.shared;
 
 import io.barnabas.cli.shared.rules.Estimate;
 import io.barnabas.cli.shared.rules.Work;
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.concurrent.TimeUnit;

@@ -1,9 +1,9 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.client.KafkaConnection;
-import io.barnabas.net.client.RemoteCondition;
-import io.barnabas.net.client.ReplicaCondition;
-import io.barnabas.net.client.StorageReport;
+import io.barnabas.net.admin.report.RemoteCondition;
+import io.barnabas.net.admin.report.ReplicaCondition;
+import io.barnabas.net.admin.report.StorageReport;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

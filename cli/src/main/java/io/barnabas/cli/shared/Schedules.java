@@ -1,8 +1,8 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.config.ScheduleNames;
-import io.barnabas.net.config.Setting;
-import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.common.config.ScheduleNames;
+import io.barnabas.net.common.config.Setting;
+import io.barnabas.net.common.config.TopicConfigs;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;

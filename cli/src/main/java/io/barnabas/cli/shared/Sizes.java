@@ -1,8 +1,8 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.text.Words;
+import io.barnabas.net.common.text.Words;
 
-/** Formats sizes in the units that {@link io.barnabas.net.text.AmountText} reads. */
+/** Formats sizes in the units that {@link io.barnabas.net.common.text.AmountText} reads. */
 public final class Sizes {
 
     private Sizes() {}

@@ -1,6 +1,6 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.text.Controls;
+import io.barnabas.net.common.text.Controls;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.client.KafkaConnection;
-import io.barnabas.net.health.VerdictJson;
-import io.barnabas.net.health.rules.Verdict;
+import io.barnabas.net.broker.health.VerdictJson;
+import io.barnabas.net.broker.health.rules.Verdict;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

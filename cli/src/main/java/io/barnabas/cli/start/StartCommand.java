@@ -17,7 +17,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.ProgressWait;
-import io.barnabas.net.config.HostPort;
+import io.barnabas.net.common.config.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

@@ -3,7 +3,7 @@ package io.barnabas.cli.start;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.net.text.UserText;
+import io.barnabas.net.common.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

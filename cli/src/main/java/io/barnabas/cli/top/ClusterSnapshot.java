@@ -3,7 +3,7 @@ package io.barnabas.cli.top;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.LogStarts;
 import io.barnabas.cli.shared.Verdicts;
-import io.barnabas.net.health.rules.Verdict;
+import io.barnabas.net.broker.health.rules.Verdict;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.barnabas.cli.upgrade;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.client.KafkaConnection;
-import io.barnabas.net.client.NodeRelease;
+import io.barnabas.net.admin.report.NodeRelease;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

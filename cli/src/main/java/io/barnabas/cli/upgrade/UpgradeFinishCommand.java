@@ -4,7 +4,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.client.NodeRelease;
+import io.barnabas.net.admin.report.NodeRelease;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.barnabas.cli.upgrade;
 
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
-import io.barnabas.net.client.NodeRelease;
+import io.barnabas.net.admin.report.NodeRelease;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

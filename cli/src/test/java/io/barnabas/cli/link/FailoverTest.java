@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.Run;
-import io.barnabas.net.client.HistoryNotes;
+import io.barnabas.net.common.rules.HistoryNotes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

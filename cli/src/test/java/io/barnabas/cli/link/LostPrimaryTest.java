@@ -108,7 +108,7 @@ class LostPrimaryTest {
                 }
             }
         };
-        Logger steps = (Logger) LoggerFactory.getLogger("io.barnabas.net.link.reverse.NodeSteps");
+        Logger steps = (Logger) LoggerFactory.getLogger("io.barnabas.net.feature.copy.link.reverse.NodeSteps");
         trap.start();
         steps.setLevel(Level.INFO);
         steps.addAppender(trap);

@@ -3,7 +3,7 @@ package io.barnabas.cli.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.net.link.source.SourceSettings;
+import io.barnabas.net.feature.copy.link.source.SourceSettings;
 import io.barnabas.net.tls.Authority;
 import io.barnabas.net.tls.PemIdentity;
 import java.io.IOException;

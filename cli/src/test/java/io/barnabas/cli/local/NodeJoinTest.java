@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.secure.JoinToken;
 import io.barnabas.cli.shared.KnownClusters;
-import io.barnabas.net.client.NodeContact;
+import io.barnabas.net.admin.report.NodeContact;
 import io.barnabas.net.node.JoinOffer;
 import io.barnabas.net.node.Node;
 import java.io.IOException;

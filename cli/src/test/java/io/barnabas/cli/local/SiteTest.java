@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.cli.Run;
-import io.barnabas.net.client.NodeContact;
-import io.barnabas.net.config.HostPort;
+import io.barnabas.net.admin.report.NodeContact;
+import io.barnabas.net.common.config.HostPort;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

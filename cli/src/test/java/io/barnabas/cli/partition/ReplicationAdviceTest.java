@@ -2,9 +2,9 @@ package io.barnabas.cli.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.client.rules.SurvivorRule;
-import io.barnabas.net.health.rules.Cause;
-import io.barnabas.net.health.rules.PartitionHealth;
+import io.barnabas.net.broker.health.rules.Cause;
+import io.barnabas.net.broker.health.rules.PartitionHealth;
+import io.barnabas.net.common.rules.SurvivorRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

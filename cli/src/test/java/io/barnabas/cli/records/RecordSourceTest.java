@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.net.text.TimePattern;
+import io.barnabas.net.common.text.TimePattern;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Locale;

@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.Run;
 import io.barnabas.cli.local.ReservedPorts;
-import io.barnabas.net.backup.rules.BackupName;
-import io.barnabas.net.client.KafkaConnection;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
+import io.barnabas.net.feature.backup.rules.BackupName;
 import io.barnabas.net.node.data.ClusterId;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.settings.NodeConfig;

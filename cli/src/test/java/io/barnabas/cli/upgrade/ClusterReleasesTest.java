@@ -2,7 +2,7 @@ package io.barnabas.cli.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.client.NodeRelease;
+import io.barnabas.net.admin.report.NodeRelease;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

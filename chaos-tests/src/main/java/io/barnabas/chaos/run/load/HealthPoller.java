@@ -2,8 +2,8 @@ package io.barnabas.chaos.run.load;
 
 import io.barnabas.chaos.rules.history.Answer;
 import io.barnabas.chaos.rules.history.Call;
-import io.barnabas.net.health.VerdictJson;
-import io.barnabas.net.health.rules.Verdict;
+import io.barnabas.net.broker.health.VerdictJson;
+import io.barnabas.net.broker.health.rules.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import static io.barnabas.chaos.manual.reference.Markdown.prose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.net.config.NodeKeys;
+import io.barnabas.net.common.config.NodeKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Comparator;
@@ -45,7 +45,8 @@ class HttpReferenceTest {
     }
 
     private static List<Route> routes() throws IOException {
-        try (InputStream file = NodeKeys.class.getResourceAsStream("/io/barnabas/net/http/console/openapi.json")) {
+        try (InputStream file =
+                NodeKeys.class.getResourceAsStream("/io/barnabas/net/feature/console/assets/openapi.json")) {
             return new ObjectMapper()
                     .readTree(file)
                     .get("paths")

@@ -1,6 +1,6 @@
 package io.barnabas.chaos.manual.reference;
 
-import io.barnabas.net.metrics.Metric;
+import io.barnabas.net.broker.metrics.Metric;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.barnabas.cli.apply.rules;
 
-import io.barnabas.net.config.ScheduleNames;
-import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.common.config.ScheduleNames;
+import io.barnabas.net.common.config.TopicConfigs;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;

@@ -2,12 +2,12 @@ package io.barnabas.cli.apply.rules;
 
 import io.barnabas.cli.apply.rules.Configuration.Layout;
 import io.barnabas.cli.restore.rules.InheritedSettings;
-import io.barnabas.net.config.DynamicKeys;
-import io.barnabas.net.config.NodeKeys;
-import io.barnabas.net.config.Setting;
-import io.barnabas.net.config.TopicConfigs;
-import io.barnabas.net.config.rules.SettingLosses;
-import io.barnabas.net.text.Words;
+import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.common.config.Setting;
+import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.config.rules.SettingLosses;
+import io.barnabas.net.common.text.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

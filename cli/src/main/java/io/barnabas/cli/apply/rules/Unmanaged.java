@@ -1,9 +1,9 @@
 package io.barnabas.cli.apply.rules;
 
-import io.barnabas.net.config.DynamicKeys;
-import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.net.schema.rules.Subject;
-import io.barnabas.net.text.PropertiesText;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package io.barnabas.cli.apply.rules;
 import static java.util.Objects.requireNonNull;
 
 import io.barnabas.net.Causes;
-import io.barnabas.net.text.Spelling;
+import io.barnabas.net.common.text.Spelling;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

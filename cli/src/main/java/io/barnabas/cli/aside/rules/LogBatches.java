@@ -1,7 +1,7 @@
 package io.barnabas.cli.aside.rules;
 
-import io.barnabas.net.backup.read.Gap;
-import io.barnabas.net.client.SetAsideMessages.Contents;
+import io.barnabas.net.admin.message.SetAsideMessages.Contents;
+import io.barnabas.net.feature.backup.read.Gap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;

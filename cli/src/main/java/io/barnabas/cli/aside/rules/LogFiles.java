@@ -1,7 +1,7 @@
 package io.barnabas.cli.aside.rules;
 
-import io.barnabas.net.client.SetAsideMessages.Answer;
-import io.barnabas.net.client.SetAsideMessages.Part;
+import io.barnabas.net.admin.message.SetAsideMessages.Answer;
+import io.barnabas.net.admin.message.SetAsideMessages.Part;
 
 /** Access to the files of one set-aside log. */
 @FunctionalInterface

@@ -1,11 +1,11 @@
 package io.barnabas.cli.aside.rules;
 
-import io.barnabas.net.backup.read.Gap;
-import io.barnabas.net.client.CopiedBatches;
-import io.barnabas.net.client.RecordSource;
-import io.barnabas.net.client.SetAsideMessages.Contents;
-import io.barnabas.net.compare.ClusterException;
-import io.barnabas.net.text.Words;
+import io.barnabas.net.admin.message.SetAsideMessages.Contents;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.backup.read.Gap;
+import io.barnabas.net.feature.copy.batch.CopiedBatches;
+import io.barnabas.net.feature.copy.batch.RecordSource;
+import io.barnabas.net.feature.copy.compare.ClusterException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,11 +2,11 @@ package io.barnabas.cli.bench.compare;
 
 import io.barnabas.cli.link.LinkClient;
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.net.link.message.LinkChange;
-import io.barnabas.net.link.message.LinkRequest;
-import io.barnabas.net.link.message.LinkRequest.Action;
-import io.barnabas.net.link.message.LinkSpec;
-import io.barnabas.net.link.message.LinkView;
+import io.barnabas.net.feature.copy.link.message.LinkChange;
+import io.barnabas.net.feature.copy.link.message.LinkRequest;
+import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
+import io.barnabas.net.feature.copy.link.message.LinkSpec;
+import io.barnabas.net.feature.copy.link.message.LinkView;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.partition.rules;
 
-import io.barnabas.net.text.Words;
+import io.barnabas.net.common.text.Words;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.quorum.rules;
 
-import io.barnabas.net.text.Words;
+import io.barnabas.net.common.text.Words;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

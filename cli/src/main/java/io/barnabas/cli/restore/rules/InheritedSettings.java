@@ -1,6 +1,6 @@
 package io.barnabas.cli.restore.rules;
 
-import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.common.config.TopicConfigs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.restore.rules;
 
-import io.barnabas.net.backup.rules.BackupEntry;
+import io.barnabas.net.feature.backup.rules.BackupEntry;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

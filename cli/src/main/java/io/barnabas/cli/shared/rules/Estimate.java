@@ -1,6 +1,6 @@
 package io.barnabas.cli.shared.rules;
 
-import io.barnabas.net.text.Words;
+import io.barnabas.net.common.text.Words;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

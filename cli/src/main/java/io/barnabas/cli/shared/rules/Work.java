@@ -1,6 +1,6 @@
 package io.barnabas.cli.shared.rules;
 
-import io.barnabas.net.text.Words;
+import io.barnabas.net.common.text.Words;
 
 /**
  * The amount of some work, and the part of it that is done. Both are in bytes, or in offsets when the size of the rest is

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.cli.apply.rules.Configuration.Layout;
-import io.barnabas.net.config.GroupConfigs;
-import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.common.config.GroupConfigs;
+import io.barnabas.net.common.config.TopicConfigs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

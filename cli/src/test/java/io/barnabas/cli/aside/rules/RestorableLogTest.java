@@ -3,12 +3,12 @@ package io.barnabas.cli.aside.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.net.backup.read.Gap;
-import io.barnabas.net.client.CopiedBatches;
-import io.barnabas.net.client.RecordSource;
-import io.barnabas.net.client.SetAsideMessages.Answer;
-import io.barnabas.net.client.SetAsideMessages.Contents;
-import io.barnabas.net.client.SetAsideMessages.Part;
+import io.barnabas.net.admin.message.SetAsideMessages.Answer;
+import io.barnabas.net.admin.message.SetAsideMessages.Contents;
+import io.barnabas.net.admin.message.SetAsideMessages.Part;
+import io.barnabas.net.feature.backup.read.Gap;
+import io.barnabas.net.feature.copy.batch.CopiedBatches;
+import io.barnabas.net.feature.copy.batch.RecordSource;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;

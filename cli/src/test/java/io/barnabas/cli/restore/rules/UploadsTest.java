@@ -2,7 +2,7 @@ package io.barnabas.cli.restore.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.net.backup.rules.BackupEntry;
+import io.barnabas.net.feature.backup.rules.BackupEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

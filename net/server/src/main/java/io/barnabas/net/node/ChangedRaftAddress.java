@@ -2,7 +2,7 @@ package io.barnabas.net.node;
 
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.QuorumStatus;
-import io.barnabas.net.config.HostPort;
+import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.util.List;
 import java.util.Optional;

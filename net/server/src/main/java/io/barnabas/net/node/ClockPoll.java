@@ -2,8 +2,8 @@ package io.barnabas.net.node;
 
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.clock.ClusterClock;
-import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.clock.ClusterClock;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.message.ApiVersionsRequestData;

@@ -1,7 +1,7 @@
 package io.barnabas.net.node;
 
-import io.barnabas.net.client.NodeContact;
-import io.barnabas.net.config.HostPort;
+import io.barnabas.net.admin.report.NodeContact;
+import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.node.settings.RaftSettings;
 import io.barnabas.net.node.settings.SharedSettings;
 import io.barnabas.net.proto.JoinAnswer;

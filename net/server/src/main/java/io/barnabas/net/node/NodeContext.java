@@ -1,10 +1,10 @@
 package io.barnabas.net.node;
 
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.clock.ClusterClock;
+import io.barnabas.net.broker.clock.ClusterClock;
+import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.NodeMemory;
-import io.barnabas.net.storage.ClusterStorage;
 import io.netty.util.internal.PlatformDependent;
 import java.util.UUID;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

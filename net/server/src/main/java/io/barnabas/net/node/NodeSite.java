@@ -1,8 +1,8 @@
 package io.barnabas.net.node;
 
-import io.barnabas.net.config.HostPort;
-import io.barnabas.net.http.HttpListener;
-import io.barnabas.net.http.Router;
+import io.barnabas.net.broker.http.HttpListener;
+import io.barnabas.net.broker.http.Router;
+import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;

@@ -2,7 +2,7 @@ package io.barnabas.net.node;
 
 import io.barnabas.metadata.KnownPeers;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.config.Voter;
+import io.barnabas.net.common.config.Voter;
 import io.barnabas.net.node.data.DurableFile;
 import io.barnabas.net.node.data.FoundingFile;
 import io.barnabas.net.node.data.JoinMark;

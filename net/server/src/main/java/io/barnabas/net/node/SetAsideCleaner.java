@@ -4,7 +4,7 @@ import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.directory.SetAsideLog.Reason;
 import io.barnabas.log.directory.SetAsideStore;
 import io.barnabas.metadata.rules.MetadataCommand;
-import io.barnabas.net.kafka.Broker;
+import io.barnabas.net.broker.Broker;
 import io.barnabas.net.node.rules.ErasureRule;
 import io.barnabas.net.node.rules.ErasureRule.LeaderReport;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.barnabas.net.node;
 
 import io.barnabas.metadata.MetadataQuorum;
-import io.barnabas.net.config.NodeSettings;
+import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.node.settings.NodeConfig;
 import java.util.ArrayList;
 import java.util.List;

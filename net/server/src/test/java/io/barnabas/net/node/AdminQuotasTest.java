@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.net.kafka.testing.KafkaSocket;
+import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

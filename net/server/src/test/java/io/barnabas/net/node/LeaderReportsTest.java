@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.PartitionIds;
-import io.barnabas.net.kafka.testing.FakeQuorum;
+import io.barnabas.net.broker.connection.testing.FakeQuorum;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

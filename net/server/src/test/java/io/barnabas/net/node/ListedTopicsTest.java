@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.config.NodeKeys;
-import io.barnabas.net.kafka.testing.FakeBroker;
+import io.barnabas.net.broker.connection.testing.FakeBroker;
+import io.barnabas.net.common.config.NodeKeys;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

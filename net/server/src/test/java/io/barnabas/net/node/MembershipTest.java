@@ -8,7 +8,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.NodeOverrides;
-import io.barnabas.net.kafka.testing.FakeQuorum;
+import io.barnabas.net.broker.connection.testing.FakeQuorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.net.client.KafkaConnection;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.seeds.OwnPorts;
 import java.net.ConnectException;
 import java.net.Socket;

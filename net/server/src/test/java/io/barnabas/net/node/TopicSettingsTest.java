@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.segment.SegmentWalk;
-import io.barnabas.net.kafka.testing.KafkaSocket;
+import io.barnabas.net.broker.connection.testing.KafkaSocket;
 import io.barnabas.seeds.LiveFiles;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.net.client.KafkaConnection;
-import io.barnabas.net.client.ReplicaCondition;
-import io.barnabas.net.config.HostPort;
+import io.barnabas.net.admin.report.ReplicaCondition;
+import io.barnabas.net.common.config.HostPort;
+import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.barnabas.net.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barnabas.net.kafka.testing.KafkaSocket;
-import io.barnabas.net.kafka.testing.Requests;
+import io.barnabas.net.broker.connection.testing.KafkaSocket;
+import io.barnabas.net.broker.connection.testing.Requests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

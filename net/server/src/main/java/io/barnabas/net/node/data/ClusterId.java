@@ -1,6 +1,6 @@
 package io.barnabas.net.node.data;
 
-import io.barnabas.net.config.Voter;
+import io.barnabas.net.common.config.Voter;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;

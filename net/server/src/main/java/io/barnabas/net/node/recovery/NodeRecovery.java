@@ -5,7 +5,7 @@ import io.barnabas.metadata.StoredMetadata;
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.RecoveryState;
-import io.barnabas.net.health.rules.RecoveryFindings;
+import io.barnabas.net.broker.health.rules.RecoveryFindings;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.raft.RecoveryEpoch;
 import io.barnabas.net.raft.RecoveryEpoch.Claim;

@@ -2,7 +2,7 @@ package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.NodePoll;
 import io.barnabas.metadata.rules.QuorumSurvey.Answer;
-import io.barnabas.net.config.Voter;
+import io.barnabas.net.common.config.Voter;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.RaftSettings;
 import io.barnabas.net.raft.RecoveryEpoch;

@@ -12,7 +12,7 @@ import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.backup.BackupComparison;
+import io.barnabas.net.feature.backup.BackupComparison;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectory;
 import io.barnabas.net.node.data.DataDirectoryException;

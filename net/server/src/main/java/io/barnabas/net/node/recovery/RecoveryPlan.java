@@ -1,7 +1,7 @@
 package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.rules.OffsetRewind;
-import io.barnabas.net.backup.BackupComparison;
+import io.barnabas.net.feature.backup.BackupComparison;
 import io.barnabas.net.node.recovery.rules.Loss;
 import java.util.Comparator;
 import java.util.List;

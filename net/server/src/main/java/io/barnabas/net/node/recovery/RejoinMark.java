@@ -1,6 +1,6 @@
 package io.barnabas.net.node.recovery;
 
-import io.barnabas.net.health.rules.RecoveryFindings;
+import io.barnabas.net.broker.health.rules.RecoveryFindings;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DurableFile;
 import io.barnabas.net.raft.RecoveryEpoch;

@@ -2,7 +2,7 @@ package io.barnabas.net.node.recovery;
 
 import io.barnabas.metadata.NodePoll;
 import io.barnabas.metadata.rules.QuorumSurvey.Answer;
-import io.barnabas.net.health.rules.RecoveryFindings;
+import io.barnabas.net.broker.health.rules.RecoveryFindings;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.NodeMemory;
 import io.barnabas.net.node.settings.RaftSettings;

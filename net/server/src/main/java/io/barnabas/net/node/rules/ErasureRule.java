@@ -10,7 +10,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.ReplicaName;
-import io.barnabas.net.link.status.rules.MirroredBackRule;
+import io.barnabas.net.feature.copy.link.status.rules.MirroredBackRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.net.network.rules.NetworkState;
+import io.barnabas.net.broker.network.rules.NetworkState;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

@@ -4,7 +4,7 @@ import io.barnabas.log.LedPartition;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.net.network.rules.NetworkState;
+import io.barnabas.net.broker.network.rules.NetworkState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

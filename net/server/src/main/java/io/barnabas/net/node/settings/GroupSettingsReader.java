@@ -1,8 +1,8 @@
 package io.barnabas.net.node.settings;
 
 import io.barnabas.metadata.rules.group.GroupSettings;
-import io.barnabas.net.config.GroupConfigs;
-import io.barnabas.net.config.Setting;
+import io.barnabas.net.common.config.GroupConfigs;
+import io.barnabas.net.common.config.Setting;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 

@@ -1,6 +1,6 @@
 package io.barnabas.net.node.settings;
 
-import io.barnabas.net.config.HostPort;
+import io.barnabas.net.common.config.HostPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.barnabas.net.node.settings;
 
-import io.barnabas.net.config.ListenerProtocols;
-import io.barnabas.net.config.NodeKeys;
-import io.barnabas.net.config.SecurityKeys;
+import io.barnabas.net.common.config.ListenerProtocols;
+import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.common.config.SecurityKeys;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

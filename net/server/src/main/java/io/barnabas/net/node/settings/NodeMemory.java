@@ -3,8 +3,8 @@ package io.barnabas.net.node.settings;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.MemoryShare;
 import io.barnabas.log.producer.ProducerMemory;
+import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.frame.FrameMemory;
-import io.barnabas.net.kafka.RecordMemory;
 
 /**
  * The shares of the node's heap, so that no number of clients, nodes or batches can fill it. The rest is for the metadata,

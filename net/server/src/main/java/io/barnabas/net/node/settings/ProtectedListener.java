@@ -1,6 +1,6 @@
 package io.barnabas.net.node.settings;
 
-import io.barnabas.net.config.HostPort;
+import io.barnabas.net.common.config.HostPort;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /**

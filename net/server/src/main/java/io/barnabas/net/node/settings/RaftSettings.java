@@ -1,7 +1,7 @@
 package io.barnabas.net.node.settings;
 
-import io.barnabas.net.config.NodeKeys;
-import io.barnabas.net.config.TopicConfigs;
+import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.node.settings.NodeConfig.ElectionTimeout;
 import io.barnabas.net.raft.NettyRpcType;

@@ -1,15 +1,15 @@
 package io.barnabas.net.node.settings;
 
 import io.barnabas.net.Causes;
-import io.barnabas.net.config.HostPort;
-import io.barnabas.net.config.ListenerKey;
-import io.barnabas.net.config.SecurityKeys;
-import io.barnabas.net.config.Setting;
+import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.broker.security.login.Kerberos;
+import io.barnabas.net.broker.security.login.Mechanisms;
+import io.barnabas.net.broker.security.login.Tokens;
+import io.barnabas.net.common.config.HostPort;
+import io.barnabas.net.common.config.ListenerKey;
+import io.barnabas.net.common.config.SecurityKeys;
+import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.raft.RaftTls;
-import io.barnabas.net.security.access.AccessControl;
-import io.barnabas.net.security.login.Kerberos;
-import io.barnabas.net.security.login.Mechanisms;
-import io.barnabas.net.security.login.Tokens;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.barnabas.net.node.settings;
 
-import io.barnabas.net.text.PropertiesText;
+import io.barnabas.net.common.text.PropertiesText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

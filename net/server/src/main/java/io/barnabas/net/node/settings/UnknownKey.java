@@ -1,9 +1,9 @@
 package io.barnabas.net.node.settings;
 
-import io.barnabas.net.config.NodeKeys;
-import io.barnabas.net.config.SecurityKeys;
-import io.barnabas.net.config.Setting;
-import io.barnabas.net.text.Spelling;
+import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.common.config.SecurityKeys;
+import io.barnabas.net.common.config.Setting;
+import io.barnabas.net.common.text.Spelling;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.barnabas.net.node.container.rules;
 
-import io.barnabas.net.text.UserText;
+import io.barnabas.net.common.text.UserText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

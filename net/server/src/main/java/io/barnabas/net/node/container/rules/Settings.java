@@ -1,7 +1,7 @@
 package io.barnabas.net.node.container.rules;
 
+import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.net.node.settings.KafkaBroker;
-import io.barnabas.net.text.PropertiesText;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.barnabas.net.node.container.rules;
 
-import io.barnabas.net.text.PropertiesText;
-import io.barnabas.net.text.UserText;
+import io.barnabas.net.common.text.PropertiesText;
+import io.barnabas.net.common.text.UserText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -3,8 +3,9 @@ package io.barnabas.net.node.container.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.net.common.text.PropertiesText;
 import io.barnabas.net.node.settings.NodeConfig;
-import io.barnabas.net.text.PropertiesText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;

@@ -1,0 +1,73 @@
+package io.barnabas.net.admin.report;
+
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKey;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/**
+ * The release that a node runs, and the highest feature level that it supports. ApiVersions tells the levels to all clients,
+ * and the release in a tagged field (KIP-482) to clients that send {@link #question}.
+ *
+ * @param version such as {@code 0.2.0}; empty of a release that does not tell it
+ * @param newestLevel the highest feature level that the node can run at
+ */
+public record NodeRelease(Optional<String> version, int newestLevel) {
+
+    /** The version of ApiVersions for the request. */
+    public static final short API_VERSION = 4;
+
+    /** The name of the levels among Kafka's features. */
+    public static final String LEVELS = FeatureLevels.NAME;
+
+    /** The first level at which a recovered partition takes its records back from the remote storage. */
+    public static final int REPAIR_LEVEL = FeatureLevels.Feature.TIERED_LOG_STATE.level();
+
+    /** The first level at which the cluster has a balancer. */
+    public static final int BALANCING_LEVEL = FeatureLevels.Feature.BALANCING.level();
+
+    private static final String ASKER = "barnabas";
+    private static final int VERSION_TAG = 10_000;
+
+    /** Returns the features that a cluster gets when its feature level rises, in words. */
+    public static List<String> added(int fromLevel, int toLevel) {
+        return Arrays.stream(FeatureLevels.Feature.values())
+                .filter(feature -> feature.level() > fromLevel && feature.level() <= toLevel)
+                .map(FeatureLevels.Feature::words)
+                .toList();
+    }
+
+    /** Returns the release of this program. */
+    public static String own() {
+        String version = NodeRelease.class.getPackage().getImplementationVersion();
+        return version == null ? "(not packaged)" : version;
+    }
+
+    /** Returns the request that asks a node for its release. */
+    public static ApiVersionsRequestData question() {
+        return new ApiVersionsRequestData().setClientSoftwareName(ASKER).setClientSoftwareVersion("1");
+    }
+
+    /** Adds this program's release to a response, if the request was made by {@link #question}. */
+    public static void tell(ApiVersionsRequestData request, ApiVersionsResponseData response) {
+        if (request.clientSoftwareName().equals(ASKER)) {
+            response.unknownTaggedFields().add(new RawTaggedField(VERSION_TAG, own().getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    /** Reads the release from a node's response. */
+    public static NodeRelease of(ApiVersionsResponseData answer) {
+        SupportedFeatureKey levels = answer.supportedFeatures().find(FeatureLevels.NAME);
+        return new NodeRelease(
+                answer.unknownTaggedFields().stream()
+                        .filter(field -> field.tag() == VERSION_TAG)
+                        .map(field -> new String(field.data(), StandardCharsets.UTF_8))
+                        .findFirst(),
+                levels == null ? FeatureLevels.OLDEST : levels.maxVersion());
+    }
+}

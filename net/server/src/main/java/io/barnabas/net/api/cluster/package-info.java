@@ -1,5 +1,0 @@
-/** Handlers of the cluster: its nodes, voters, features and metrics. */
-@NullMarked
-package io.barnabas.net.api.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Handlers of topics, their partitions and replicas. */
-@NullMarked
-package io.barnabas.net.api.topic;
-
-import org.jspecify.annotations.NullMarked;

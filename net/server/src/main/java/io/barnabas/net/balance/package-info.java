@@ -1,8 +1,0 @@
-/**
- * The balancer. On the leader of the metadata quorum, {@link io.barnabas.net.balance.Balancer} collects the loads of the
- * nodes, has the {@code rules} make a plan, and begins its moves; the partitions' leaders carry them out.
- */
-@NullMarked
-package io.barnabas.net.balance;
-
-import org.jspecify.annotations.NullMarked;

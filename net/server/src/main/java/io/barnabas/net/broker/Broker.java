@@ -1,0 +1,126 @@
+package io.barnabas.net.broker;
+
+import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.replication.PartitionHost;
+import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.StateBudget;
+import io.barnabas.metadata.group.GroupCoordinator;
+import io.barnabas.net.admin.report.DeadLetterCondition;
+import io.barnabas.net.admin.report.ScheduleCondition;
+import io.barnabas.net.admin.report.StorageCondition;
+import io.barnabas.net.broker.clock.ClusterClock;
+import io.barnabas.net.broker.network.rules.NetworkState;
+import io.barnabas.net.broker.offsets.OffsetsView;
+import io.barnabas.net.common.config.NodeSettings;
+import io.barnabas.net.feature.copy.link.report.LinkReporters;
+import io.barnabas.net.feature.telemetry.ClientReports;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** The parts of this node that request handlers use. */
+public interface Broker {
+
+    /** This node's {@code node.id}. */
+    int nodeId();
+
+    /** The metadata quorum, which has the authoritative state of the cluster. */
+    MetadataQuorum quorum();
+
+    /** The groups and transactions that this node coordinates. */
+    GroupCoordinator groups();
+
+    /** Access to the coordinators of all transactions, on this node and others. */
+    Transactions transactions();
+
+    /** Sends requests to other nodes. */
+    Peers peers();
+
+    /** Counters of the records that clients write to and read from this node. */
+    TopicTraffic traffic();
+
+    /** The metrics that clients report about themselves. */
+    ClientReports reports();
+
+    /** The memory for the records that this node reads and writes itself. */
+    RecordMemory recordMemory();
+
+    /** The replicas that this node runs. */
+    PartitionHost partitions();
+
+    /** This node's replica of a partition, if it has one. */
+    Optional<PartitionReplica> replica(UUID topicId, int partition);
+
+    /**
+     * The newest known leader of a partition: the local replica's view when its term is above that of the metadata image.
+     * That spares a client the time until the metadata quorum has learned of an election.
+     */
+    PartitionReplica.Leadership leaderOf(UUID topicId, int partition);
+
+    /**
+     * Whether this node has known no leader of the metadata quorum for longer than an election takes, cannot reach it, or has fenced itself. Its view of the
+     * cluster is then old, and most likely another node knows better.
+     */
+    boolean isCutOff();
+
+    /** The state of the network between the nodes. */
+    default NetworkState network() {
+        return NetworkState.UNKNOWN;
+    }
+
+    /** Returns why a listener's TLS could not run with these settings of the node; empty when it could. Reads files. */
+    Optional<String> tlsError(String listener, Map<String, String> settings);
+
+    /** This node's use of the remote storage; empty when the cluster has no {@code storage.url}. */
+    default Optional<StorageCondition> storage() {
+        return Optional.empty();
+    }
+
+    /** The view that serves {@code __consumer_offsets}; empty for a broker without a group store. */
+    default Optional<OffsetsView> offsetsView() {
+        return Optional.empty();
+    }
+
+    /** The services of this node that report on links; none for a broker that runs no links. */
+    default LinkReporters linkReporters() {
+        return new LinkReporters();
+    }
+
+    /** The conditions of the schedule topics that this node leads, by name. Their schedulers keep the map current. */
+    default Map<String, ScheduleCondition> schedules() {
+        return new HashMap<>();
+    }
+
+    /** The dead letters that cannot be written, of the partitions that this node leads. Those keep the set current. */
+    default Set<DeadLetterCondition> deadLetters() {
+        return new HashSet<>();
+    }
+
+    /** The time on which the nodes agree. */
+    default ClusterClock clock() {
+        ClusterClock alone = new ClusterClock();
+        alone.resize(1, 1);
+        return alone;
+    }
+
+    /** The cluster's time, for timestamps. Data expires by {@link ClusterClock#expiryMs}. */
+    default long nowMs() {
+        return clock().nowMs();
+    }
+
+    /** The limits on the state that clients accumulate. */
+    default StateBudget budget() {
+        return new StateBudget(Runtime.getRuntime().maxMemory(), quorum()::image);
+    }
+
+    /** The node settings that handlers need. */
+    BrokerSettings settings();
+
+    /** This node's settings with the dynamic ones, which hold the defaults of topics. */
+    default NodeSettings nodeSettings() {
+        return NodeSettings.of(quorum().image(), nodeId(), settings().explicit());
+    }
+}

@@ -1,0 +1,54 @@
+package io.barnabas.net.broker;
+
+import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.MetadataCommand;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Brings this node's image up to date. All callers that arrive during one proposal share the next. */
+public final class MetadataBarrier {
+
+    private final MetadataQuorum quorum;
+    private @Nullable CompletableFuture<Void> waiting;
+    private boolean isProposing;
+
+    public MetadataBarrier(MetadataQuorum quorum) {
+        this.quorum = quorum;
+    }
+
+    /** Completes when the image has every command that was committed before this call; fails without a quorum. */
+    public CompletableFuture<Void> pass() {
+        CompletableFuture<Void> passed;
+        synchronized (this) {
+            if (waiting == null) {
+                waiting = new CompletableFuture<>();
+            }
+            passed = waiting;
+            if (isProposing) {
+                return passed.copy();
+            }
+            isProposing = true;
+        }
+        propose();
+        return passed.copy();
+    }
+
+    private void propose() {
+        CompletableFuture<Void> passed;
+        synchronized (this) {
+            passed = waiting;
+            waiting = null;
+            isProposing = passed != null;
+        }
+        if (passed != null) {
+            quorum.propose(MetadataCommand.NOTHING).whenComplete((_, error) -> {
+                if (error == null) {
+                    passed.complete(null);
+                } else {
+                    passed.completeExceptionally(error);
+                }
+                propose();
+            });
+        }
+    }
+}

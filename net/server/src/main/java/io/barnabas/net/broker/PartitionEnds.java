@@ -1,0 +1,134 @@
+package io.barnabas.net.broker;
+
+import io.barnabas.log.PartitionReplica;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.OffsetsTopic;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+
+/** Finds the high watermarks of partitions, from the replicas on this node or else from the partitions' leaders. */
+public final class PartitionEnds {
+
+    private static final short VERSION = 7;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private enum Question {
+        END,
+        LEADERS_END,
+        LEADERS_START
+    }
+
+    private final Broker broker;
+
+    public PartitionEnds(Broker broker) {
+        this.broker = broker;
+    }
+
+    /**
+     * Returns the high watermarks; partitions that do not exist or whose leader does not answer, or does not know it, are
+     * left out. Does not fail.
+     */
+    public CompletableFuture<Map<TopicPartition, Long>> of(Collection<TopicPartition> partitions) {
+        return find(partitions, Question.END);
+    }
+
+    /** As {@link #of}, but only leaders that serve answer: the high watermark of a follower may be behind. */
+    public CompletableFuture<Map<TopicPartition, Long>> atLeaders(Collection<TopicPartition> partitions) {
+        return find(partitions, Question.LEADERS_END);
+    }
+
+    /** As {@link #atLeaders}, for the log start offsets of stored topics. */
+    public CompletableFuture<Map<TopicPartition, Long>> starts(Collection<TopicPartition> partitions) {
+        return find(partitions, Question.LEADERS_START);
+    }
+
+    private CompletableFuture<Map<TopicPartition, Long>> find(
+            Collection<TopicPartition> partitions, Question question) {
+        MetadataImage image = broker.quorum().image();
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        Map<Integer, Map<String, ListOffsetsTopic>> elsewhere = new TreeMap<>();
+        partitions.stream()
+                .distinct()
+                .forEach(partition -> image.readableTopic(partition.topic())
+                        .filter(topic ->
+                                partition.partition() < topic.partitions().size())
+                        .ifPresent(topic -> end(topic, partition, question, ends, elsewhere)));
+        List<CompletableFuture<Map<TopicPartition, Long>>> asked = new ArrayList<>();
+        elsewhere.forEach((leader, topics) ->
+                image.node(leader).ifPresent(node -> asked.add(ask(node, List.copyOf(topics.values())))));
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenApply(done -> {
+            asked.forEach(answer -> ends.putAll(answer.join()));
+            return ends;
+        });
+    }
+
+    private void end(
+            TopicInfo topic,
+            TopicPartition partition,
+            Question question,
+            Map<TopicPartition, Long> ends,
+            Map<Integer, Map<String, ListOffsetsTopic>> elsewhere) {
+        if (OffsetsTopic.NAME.equals(topic.name())) {
+            broker.offsetsView()
+                    .ifPresent(view ->
+                            ends.put(partition, view.end(partition.partition()).offset()));
+            return;
+        }
+        broker.replica(topic.id(), partition.partition())
+                .filter(replica -> question == Question.END
+                        || (question == Question.LEADERS_END
+                                && replica.leadership().local()))
+                .filter(PartitionReplica::knowsHighWatermark)
+                .ifPresentOrElse(
+                        replica -> ends.put(partition, replica.offsets().highWatermark()),
+                        () -> elsewhere
+                                .computeIfAbsent(
+                                        broker.leaderOf(topic.id(), partition.partition())
+                                                .leader(),
+                                        leader -> new TreeMap<>())
+                                .computeIfAbsent(topic.name(), name -> new ListOffsetsTopic().setName(name))
+                                .partitions()
+                                .add(new ListOffsetsPartition()
+                                        .setPartitionIndex(partition.partition())
+                                        .setTimestamp(
+                                                question == Question.LEADERS_START
+                                                        ? ListOffsetsRequest.EARLIEST_TIMESTAMP
+                                                        : ListOffsetsRequest.LATEST_TIMESTAMP)));
+    }
+
+    private CompletableFuture<Map<TopicPartition, Long>> ask(NodeInfo node, List<ListOffsetsTopic> topics) {
+        return broker.peers()
+                .ask(
+                        node,
+                        VERSION,
+                        new ListOffsetsRequestData().setReplicaId(-1).setTopics(topics),
+                        TIMEOUT)
+                .thenApply(answer -> {
+                    Map<TopicPartition, Long> ends = new HashMap<>();
+                    ((ListOffsetsResponseData) answer)
+                            .topics()
+                            .forEach(topic -> topic.partitions().stream()
+                                    .filter(partition -> partition.errorCode() == 0)
+                                    .forEach(partition -> ends.put(
+                                            new TopicPartition(topic.name(), partition.partitionIndex()),
+                                            partition.offset())));
+                    return ends;
+                })
+                .exceptionally(error -> Map.of());
+    }
+}

@@ -1,0 +1,47 @@
+package io.barnabas.net.broker;
+
+import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.MemoryShare;
+
+/**
+ * The memory for the records that a node reads and writes itself, such as dead letters and scheduled records.
+ *
+ * <p>A thread takes from {@code writing}, {@code reading} and {@code unpacking} in this order, and from each only once at a
+ * time, so that no two threads wait for each other. It gives everything back before it waits for a client or for a retry.
+ *
+ * @param writing records from when they are collected for a batch until the write is answered
+ * @param reading batches while they are examined, and the copies of their current record
+ * @param fetching takes the place of {@code reading} for reads through a leader, which may be frozen
+ * @param scheduled the bookkeeping of delayed deliveries; no thread waits for it
+ */
+public record RecordMemory(
+        MemoryShare writing,
+        MemoryShare reading,
+        MemoryShare fetching,
+        DecompressionBudget unpacking,
+        MemoryShare scheduled) {
+
+    private static final double FOR_WRITING = 0.08;
+    private static final double FOR_READING = 0.05;
+    private static final double FOR_SCHEDULED = 0.03;
+
+    /** Creates the shares of a heap. */
+    public static RecordMemory of(long heap, DecompressionBudget unpacking) {
+        return new RecordMemory(
+                new MemoryShare("writing records", (long) (heap * FOR_WRITING)),
+                new MemoryShare("reading records", (long) (heap * FOR_READING)),
+                new MemoryShare("fetching records", (long) (heap * FOR_READING)),
+                unpacking,
+                new MemoryShare("scheduled records", (long) (heap * FOR_SCHEDULED)));
+    }
+
+    /** The bytes of all shares except {@code unpacking}, which is shared with the logs. */
+    public long size() {
+        return writing.size() + reading.size() + fetching.size() + scheduled.size();
+    }
+
+    /** The decompressed size of the largest record of an ordinary topic that the node holds whole. */
+    public int largestRecord() {
+        return (int) Math.min(reading.size() * 3 / 4, 256 << 20);
+    }
+}

@@ -1,0 +1,154 @@
+package io.barnabas.net.broker.api.record;
+
+import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.TrimOutcome;
+import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.MirrorGap;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.KafkaErrors;
+import io.barnabas.net.broker.api.HashFloodSafe;
+import io.barnabas.net.broker.api.Partitions;
+import io.barnabas.net.broker.connection.ApiHandler;
+import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.config.TopicConfigs;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
+import org.apache.kafka.common.message.DeleteRecordsResponseData;
+import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsPartitionResult;
+import org.apache.kafka.common.message.DeleteRecordsResponseData.DeleteRecordsTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+
+/** DeleteRecords: deletes the records below an offset from partitions, on every replica (KIP-107). */
+public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData, DeleteRecordsResponseData> {
+
+    private static final long UNKNOWN_OFFSET = -1;
+
+    /**
+     * The shortest timeout, because the disks need some time. Some clients ask for 0 and yet expect the new log start
+     * offset.
+     */
+    private static final int LEAST_TIMEOUT_MS = 1_000;
+
+    private final Broker broker;
+    private final Partitions partitions;
+
+    public DeleteRecordsHandler(Broker broker) {
+        this.broker = broker;
+        this.partitions = new Partitions(broker);
+    }
+
+    @Override
+    public CompletionStage<DeleteRecordsResponseData> handle(RequestContext context, DeleteRecordsRequestData request) {
+        DeleteRecordsResponseData response = new DeleteRecordsResponseData();
+        List<CompletableFuture<?>> answers = new ArrayList<>();
+        offsets(request).forEach((topic, offsets) -> {
+            DeleteRecordsTopicResult result = new HashFloodSafe.DeletedRecordsTopic().setName(topic);
+            response.topics().add(result);
+            offsets.forEach((partition, offset) -> {
+                DeleteRecordsPartitionResult answer = new HashFloodSafe.DeletedRecords().setPartitionIndex(partition);
+                result.partitions().add(answer);
+                answers.add(delete(context.access(), topic, offset, answer, request.timeoutMs()));
+            });
+        });
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+                .thenApply(done -> response);
+    }
+
+    /**
+     * Returns the offset for each partition. When a request names a partition several times, the last offset counts, as in
+     * Kafka.
+     */
+    private static Map<String, Map<Integer, Long>> offsets(DeleteRecordsRequestData request) {
+        Map<String, Map<Integer, Long>> offsets = new LinkedHashMap<>();
+        for (DeleteRecordsTopic topic : request.topics()) {
+            Map<Integer, Long> ofTopic = offsets.computeIfAbsent(topic.name(), name -> new LinkedHashMap<>());
+            topic.partitions().forEach(partition -> ofTopic.put(partition.partitionIndex(), partition.offset()));
+        }
+        return offsets;
+    }
+
+    private CompletableFuture<?> delete(
+            Access access, String topic, long offset, DeleteRecordsPartitionResult answer, int timeoutMs) {
+        return switch (partitions.leader(
+                access, Operation.DELETE, Uuid.ZERO_UUID, topic, answer.partitionIndex(), -1)) {
+            case Partitions.Lookup.Not not -> {
+                fill(answer, not.error(), UNKNOWN_OFFSET);
+                yield CompletableFuture.completedFuture(null);
+            }
+            case Partitions.Lookup.View _ -> {
+                fill(answer, Errors.INVALID_TOPIC_EXCEPTION, UNKNOWN_OFFSET);
+                yield CompletableFuture.completedFuture(null);
+            }
+            case Partitions.Lookup.Led led
+            when !keepsByAge(led.topic())
+                    || isMirrored(led.topic(), answer.partitionIndex(), offset)
+                    || holdsWaitingRecords(led.topic()) -> {
+                fill(answer, Errors.POLICY_VIOLATION, UNKNOWN_OFFSET);
+                yield CompletableFuture.completedFuture(null);
+            }
+            case Partitions.Lookup.Led led ->
+                trim(led.replica(), offset)
+                        .completeOnTimeout(null, Math.max(timeoutMs, LEAST_TIMEOUT_MS), TimeUnit.MILLISECONDS)
+                        .thenAccept(outcome -> fill(answer, outcome));
+        };
+    }
+
+    /** Only its link trims a mirror topic, except for the records that it keeps although the source no longer has them. */
+    private boolean isMirrored(TopicInfo topic, int partition, long offset) {
+        return broker.quorum()
+                .image()
+                .links()
+                .owner(topic.id())
+                .filter(link -> link.mirror(topic.id()).stream()
+                        .flatMap(mirror -> mirror.gaps().stream())
+                        .noneMatch(gap -> gap.cause() == MirrorGap.Cause.KEPT_START
+                                && gap.partition() == partition
+                                && offset >= 0
+                                && offset <= gap.to()))
+                .isPresent();
+    }
+
+    /** Only its leader knows which records of a schedule topic are still needed. A copy is trimmed as its original is. */
+    private static boolean holdsWaitingRecords(TopicInfo topic) {
+        return ScheduleTopics.isSchedule(topic)
+                && TopicConfigs.FOLLOWS.in(topic.configs()).isEmpty();
+    }
+
+    /** Whether the topic deletes old records. A log that is only compacted keeps the newest record of each key for good. */
+    private boolean keepsByAge(TopicInfo topic) {
+        return TopicConfigs.resolve(topic.configs(), broker.nodeSettings().inForce())
+                .retention()
+                .enabled();
+    }
+
+    private static CompletableFuture<TrimOutcome> trim(PartitionReplica replica, long offset) {
+        return offset < 0 && offset != PartitionReplica.HIGH_WATERMARK
+                ? CompletableFuture.completedFuture(
+                        new TrimOutcome.OutOfRange(replica.offsets().highWatermark()))
+                : replica.trimTo(offset).copy();
+    }
+
+    private static void fill(DeleteRecordsPartitionResult answer, TrimOutcome outcome) {
+        switch (outcome) {
+            case TrimOutcome.Trimmed trimmed -> fill(answer, Errors.NONE, trimmed.logStartOffset());
+            case TrimOutcome.OutOfRange outside -> fill(answer, Errors.OFFSET_OUT_OF_RANGE, UNKNOWN_OFFSET);
+            case TrimOutcome.Refused refused -> fill(answer, KafkaErrors.of(refused.reason()), UNKNOWN_OFFSET);
+            case null -> fill(answer, Errors.REQUEST_TIMED_OUT, UNKNOWN_OFFSET);
+        }
+    }
+
+    private static void fill(DeleteRecordsPartitionResult answer, Errors error, long lowWatermark) {
+        answer.setErrorCode(error.code()).setLowWatermark(lowWatermark);
+    }
+}

@@ -1,0 +1,406 @@
+package io.barnabas.net.broker.api.record;
+
+import io.barnabas.log.AppendOutcome;
+import io.barnabas.log.AppendRefusal;
+import io.barnabas.log.PartitionReplica.Acks;
+import io.barnabas.log.PartitionReplica.Leadership;
+import io.barnabas.log.ProducerContext;
+import io.barnabas.log.ReadOutcome;
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.metadata.rules.MirrorTopicRules;
+import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.Endpoint;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.OffsetsTopic;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.metadata.rules.transaction.TransactionPartition;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.KafkaErrors;
+import io.barnabas.net.broker.TopicTraffic;
+import io.barnabas.net.broker.api.HashFloodSafe;
+import io.barnabas.net.broker.api.NodeEndpoints;
+import io.barnabas.net.broker.api.Partitions;
+import io.barnabas.net.broker.connection.ApiHandler;
+import io.barnabas.net.broker.connection.DropConnectionException;
+import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.config.DrainMark;
+import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.feature.copy.batch.CopiedBatches;
+import io.barnabas.net.feature.delay.intake.ScheduleIntake;
+import io.barnabas.net.feature.schema.SchemaValidation;
+import io.barnabas.net.frame.HeldMemory;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
+import org.apache.kafka.common.message.ProduceResponseData.LeaderIdAndEpoch;
+import org.apache.kafka.common.message.ProduceResponseData.NodeEndpoint;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
+
+/** Produce: appends one batch to each partition named, and answers when the requested {@code acks} are reached. */
+public final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResponseData> {
+
+    private static final long NO_OFFSET = -1;
+    /** The first version whose responses name the new leader (KIP-951). */
+    private static final int FIRST_VERSION_WITH_LEADERS = 10;
+
+    /** The first version of clients that know TRANSACTION_ABORTABLE. */
+    private static final int FIRST_VERSION_WITH_ABORTABLE = 11;
+
+    /** The first version in which a producer's first batch adds the partition to its transaction (KIP-890). */
+    private static final int FIRST_VERSION_THAT_ADDS_PARTITIONS = 12;
+
+    private static final long NO_APPEND_TIME = -1;
+
+    private final Broker broker;
+    private final SchemaValidation schemas;
+    private final Partitions partitions;
+    private final TransactionVerifier entrance;
+    private final TurnedAwayBatches turnedAway = new TurnedAwayBatches(System::nanoTime);
+
+    public ProduceHandler(Broker broker, SchemaValidation schemas) {
+        this.schemas = schemas;
+        this.broker = broker;
+        this.partitions = new Partitions(broker);
+        this.entrance = new TransactionVerifier(broker.transactions());
+    }
+
+    @Override
+    public CompletionStage<ProduceResponseData> handle(RequestContext context, ProduceRequestData request) {
+        ProduceResponseData response = new ProduceResponseData();
+        PendingProduce pending = new PendingProduce(request.timeoutMs());
+        for (TopicProduceData topic : request.topicData()) {
+            TopicProduceResponse answers =
+                    new HashFloodSafe.ProducedTopic().setName(topic.name()).setTopicId(topic.topicId());
+            response.responses().add(answers);
+            for (PartitionProduceData data : topic.partitionData()) {
+                PartitionProduceResponse answer = new PartitionProduceResponse()
+                        .setIndex(data.index())
+                        .setBaseOffset(NO_OFFSET)
+                        .setLogStartOffset(NO_OFFSET);
+                answers.partitionResponses().add(answer);
+                append(context, request, topic, data, answer, pending);
+            }
+        }
+        CompletableFuture<Void> appended = pending.whenAnswered(context.eventLoop());
+        // With acks=0 there is no response, but the request counts as under way until its batches are written. That
+        // slows down a producer that sends faster than the disk can write.
+        return request.acks() == 0
+                ? appended.thenApply(done -> silence(response))
+                : appended.thenApply(done -> withEndpoints(context, response));
+    }
+
+    /** Returns the first batch's header; empty when there are not enough bytes for one. */
+    private static Optional<BatchHeader> header(PartitionProduceData data) {
+        return data.records() instanceof MemoryRecords records && records.sizeInBytes() >= BatchHeader.SIZE
+                ? Optional.of(
+                        BatchHeader.parse(records.buffer(), records.buffer().position()))
+                : Optional.empty();
+    }
+
+    private static TurnedAwayBatches.Writer writer(
+            TopicProduceData topic, PartitionProduceData data, BatchHeader header) {
+        return new TurnedAwayBatches.Writer(
+                topic.topicId(), topic.name(), data.index(), header.producerId(), header.producerEpoch());
+    }
+
+    /**
+     * Remembers whether the batch was accepted or has to be sent again. Runs before the partition looks at the producer's
+     * next batch.
+     */
+    private void remember(TurnedAwayBatches.Writer writer, BatchHeader sent, PartitionProduceResponse answer) {
+        Errors error = Errors.forCode(answer.errorCode());
+        if (error == Errors.NONE) {
+            turnedAway.taken(writer, sent.lastSequence());
+        } else if (error.exception() instanceof RetriableException) {
+            turnedAway.add(writer, sent.baseSequence());
+        }
+    }
+
+    /**
+     * Fails the request if a batch has failed: with acks=0 only the end of the connection tells a client that its metadata
+     * may be old.
+     */
+    private static @Nullable ProduceResponseData silence(ProduceResponseData response) {
+        for (TopicProduceResponse topic : response.responses()) {
+            for (PartitionProduceResponse partition : topic.partitionResponses()) {
+                if (partition.errorCode() != Errors.NONE.code()) {
+                    throw new DropConnectionException("a batch for " + topic.name() + "-" + partition.index()
+                            + " sent with acks=0 failed with " + Errors.forCode(partition.errorCode()));
+                }
+            }
+        }
+        return null;
+    }
+
+    private static boolean isCopy(TopicInfo topic) {
+        return !topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "").isEmpty();
+    }
+
+    /** Returns the message for all clients of a topic that a link owns, or that a standby has closed for its failover. */
+    private Optional<String> linkRefusal(TopicInfo topic) {
+        String follows = topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "");
+        return follows.isEmpty()
+                ? Optional.empty()
+                : DrainMark.refusal(topic.name(), follows)
+                        .or(() ->
+                                MirrorTopicRules.ownershipError(broker.quorum().image(), topic, "write to it"));
+    }
+
+    private void append(
+            RequestContext context,
+            ProduceRequestData request,
+            TopicProduceData topic,
+            PartitionProduceData data,
+            PartitionProduceResponse answer,
+            PendingProduce pending) {
+        Optional<BatchHeader> header = header(data);
+        BatchHeader sent = header.filter(BatchHeader::isIdempotent).orElse(null);
+        Partitions.Lookup.Led led = leaderFor(context, request, topic, data, header, answer);
+        if (led == null) {
+            if (sent != null) {
+                remember(writer(topic, data, sent), sent, answer);
+            }
+            return;
+        }
+        ByteBuffer batch = ((MemoryRecords) data.records()).buffer();
+        List<ByteBuffer> copied = isCopy(led.topic()) ? each(batch) : List.of();
+        TopicTraffic.Counts counts = broker.traffic().of(led.topic().name());
+        int bytes = batch.remaining();
+        int count = copied.isEmpty()
+                ? header.map(BatchHeader::recordCount).orElse(0)
+                : copied.stream().mapToInt(ProduceHandler::recordCount).sum();
+        SentBatch idempotent = sent == null
+                ? null
+                : new SentBatch(
+                        entrance,
+                        turnedAway,
+                        writer(topic, data, sent),
+                        sent,
+                        new TransactionPartition(led.topic().id(), led.replica().partition()),
+                        request.transactionalId(),
+                        context.apiVersion() < FIRST_VERSION_THAT_ADDS_PARTITIONS,
+                        answer,
+                        context.eventLoop());
+        PendingProduce.Append append = pending.add(led.replica(), outcome -> {
+            if (outcome instanceof AppendOutcome.Appended) {
+                counts.written(bytes, count);
+                broker.traffic().partitions().written(led.replica().partitionId(), bytes, count);
+            } else if (outcome instanceof AppendOutcome.Refused refused) {
+                counts.refused();
+                broker.traffic().failing().refused(led.replica(), refused);
+            }
+            fill(context, led, answer, outcome, pending);
+            if (idempotent != null) {
+                remember(idempotent.writer(), idempotent.header(), answer);
+            }
+        });
+        // The client may have its response, and the request may be over, before the last append attempt is made.
+        HeldMemory held = context.memory().another();
+        Acks acks = request.acks() == -1 ? Acks.MAJORITY : Acks.LEADER;
+        ProducerContext producer = idempotent == null ? ProducerContext.NONE : idempotent;
+        (copied.isEmpty()
+                        ? led.replica()
+                                .append(
+                                        batch,
+                                        acks,
+                                        producer,
+                                        ScheduleIntake.validator(broker, schemas, led.topic()),
+                                        held.another()::giveBack)
+                        : copy(led, copied, acks, held))
+                .whenComplete((outcome, error) -> {
+                    held.giveBack();
+                    append.end(
+                            error == null ? outcome : broker.traffic().failing().failed(led.replica(), error));
+                });
+    }
+
+    /** Returns the replica that is to append a batch; null when the batch is refused, with the error in the answer. */
+    private Partitions.Lookup.@Nullable Led leaderFor(
+            RequestContext context,
+            ProduceRequestData request,
+            TopicProduceData topic,
+            PartitionProduceData data,
+            Optional<BatchHeader> header,
+            PartitionProduceResponse answer) {
+        if (request.acks() < -1 || request.acks() > 1) {
+            return refuse(answer, Errors.INVALID_REQUIRED_ACKS, "acks must be 0, 1 or -1 (all)");
+        }
+        if (!(data.records() instanceof MemoryRecords records) || records.sizeInBytes() == 0) {
+            return refuse(answer, Errors.INVALID_RECORD, "a partition without a batch");
+        }
+        return switch (partitions.leader(
+                context.access(), Operation.WRITE, topic.topicId(), topic.name(), data.index(), -1)) {
+            case Partitions.Lookup.Not not -> {
+                hint(context, answer, not.leader());
+                yield refuse(answer, not.error(), null);
+            }
+            case Partitions.Lookup.View _ -> refuse(answer, Errors.INVALID_TOPIC_EXCEPTION, OffsetsTopic.READ_ONLY);
+            // Decided by the metadata alone, so that a drain can tell from the topic's settings that this node refuses.
+            case Partitions.Lookup.Led led
+            when linkRefusal(led.topic()).isPresent() ->
+                refuse(answer, Errors.INVALID_RECORD, linkRefusal(led.topic()).orElseThrow());
+            // The topic was just opened for clients, and its replica has yet to apply that. Clients retry this error.
+            case Partitions.Lookup.Led led
+            when led.replica().isCopy() && !isCopy(led.topic()) -> refuse(answer, Errors.NOT_LEADER_OR_FOLLOWER, null);
+            case Partitions.Lookup.Led led ->
+                request.transactionalId() == null
+                                && header.filter(BatchHeader::isTransactional).isPresent()
+                        ? refuse(answer, Errors.INVALID_TXN_STATE, "a transactional batch without a transactional id")
+                        : led;
+        };
+    }
+
+    private static int recordCount(ByteBuffer batch) {
+        return batch.remaining() < BatchHeader.SIZE
+                ? 0
+                : BatchHeader.parse(batch, batch.position()).recordCount();
+    }
+
+    /**
+     * Appends batches that were copied from another cluster's log, several at a time: each names its offset, so that none
+     * can be skipped. Returns the outcome of the last batch, or the first refusal.
+     */
+    private static CompletableFuture<AppendOutcome> copy(
+            Partitions.Lookup.Led led, List<ByteBuffer> batches, Acks acks, HeldMemory held) {
+        return batches.stream()
+                .map(batch -> led.replica().append(batch, acks, ProducerContext.NONE, held.another()::giveBack))
+                .reduce((all, next) -> all.thenCombine(
+                        next, (before, last) -> before instanceof AppendOutcome.Refused ? before : last))
+                .orElseThrow();
+    }
+
+    /**
+     * Splits the bytes into batches by the sizes in their headers. When a size is wrong, or there are too many batches, the
+     * rest is returned as one more.
+     */
+    private static List<ByteBuffer> each(ByteBuffer batches) {
+        List<ByteBuffer> each = new ArrayList<>();
+        int end = batches.limit();
+        for (int at = batches.position(); at < end; at += each.getLast().remaining()) {
+            int size = end - at < BatchHeader.SIZE || each.size() == CopiedBatches.MOST
+                    ? 0
+                    : BatchHeader.parse(batches, at).sizeInBytes();
+            each.add(batches.slice(at, size < BatchHeader.SIZE ? end - at : Math.min(size, end - at)));
+        }
+        return each;
+    }
+
+    private static Partitions.Lookup.@Nullable Led refuse(
+            PartitionProduceResponse answer, Errors error, @Nullable String message) {
+        answer.setErrorCode(error.code()).setErrorMessage(message);
+        return null;
+    }
+
+    /**
+     * Returns the time that the leader gave a stored batch, for a producer that has sent it again. There is none when the batch
+     * has the producer's time, or cannot be read any more.
+     */
+    private static long appendTimeMs(ReadOutcome stored, long baseOffset) {
+        if (!(stored instanceof ReadOutcome.Records read)) {
+            return NO_APPEND_TIME;
+        }
+        try {
+            return read.records().headers().stream()
+                    .filter(batch -> batch.baseOffset() == baseOffset && batch.hasLogAppendTime())
+                    .mapToLong(BatchHeader::maxTimestamp)
+                    .findFirst()
+                    .orElse(NO_APPEND_TIME);
+        } catch (IOException e) {
+            return NO_APPEND_TIME;
+        } finally {
+            read.records().release();
+        }
+    }
+
+    private void fill(
+            RequestContext context,
+            Partitions.Lookup.Led led,
+            PartitionProduceResponse answer,
+            AppendOutcome outcome,
+            PendingProduce pending) {
+        switch (outcome) {
+            case AppendOutcome.Appended appended ->
+                answer.setBaseOffset(appended.baseOffset())
+                        .setLogStartOffset(appended.logStartOffset())
+                        .setLogAppendTimeMs(appended.logAppendTimeMs());
+            case AppendOutcome.Duplicate twin -> {
+                answer.setBaseOffset(twin.baseOffset()).setLogStartOffset(twin.logStartOffset());
+                pending.alsoAwait(led.replica()
+                        .readAsync(twin.baseOffset(), 1, true, IsolationLevel.READ_UNCOMMITTED)
+                        .thenAccept(stored -> answer.setLogAppendTimeMs(appendTimeMs(stored, twin.baseOffset()))));
+            }
+            case AppendOutcome.Refused refused -> {
+                Errors error = errorOf(context, refused.reason());
+                answer.setErrorCode(error.code()).setErrorMessage(RefusalMessage.of(refused, context.access()));
+                refused.records()
+                        .forEach(fault -> answer.recordErrors()
+                                .add(new BatchIndexAndErrorMessage()
+                                        .setBatchIndex(fault.index())
+                                        .setBatchIndexErrorMessage(fault.message())));
+                if (error == Errors.NOT_LEADER_OR_FOLLOWER) {
+                    hint(
+                            context,
+                            answer,
+                            broker.leaderOf(led.topic().id(), led.replica().partition()));
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns the error code for a refused append. Clients from before KIP-890 do not know that a transaction can be aborted
+     * after an error.
+     */
+    private static Errors errorOf(RequestContext context, AppendRefusal reason) {
+        Errors error = KafkaErrors.of(reason);
+        return error == Errors.TRANSACTION_ABORTABLE && context.apiVersion() < FIRST_VERSION_WITH_ABORTABLE
+                ? Errors.INVALID_TXN_STATE
+                : error;
+    }
+
+    private static void hint(RequestContext context, PartitionProduceResponse answer, Leadership leader) {
+        if (context.apiVersion() >= FIRST_VERSION_WITH_LEADERS && leader.leader() >= 0) {
+            answer.setCurrentLeader(
+                    new LeaderIdAndEpoch().setLeaderId(leader.leader()).setLeaderEpoch(leader.epoch()));
+        }
+    }
+
+    private ProduceResponseData withEndpoints(RequestContext context, ProduceResponseData response) {
+        if (context.apiVersion() < FIRST_VERSION_WITH_LEADERS) {
+            return response;
+        }
+        response.responses().stream()
+                .flatMap(topic -> topic.partitionResponses().stream())
+                .map(partition -> partition.currentLeader().leaderId())
+                .filter(leader -> leader >= 0)
+                .distinct()
+                .forEach(leader -> broker.quorum().image().node(leader).ifPresent(node -> {
+                    Endpoint endpoint = NodeEndpoints.of(node, context.listener());
+                    response.nodeEndpoints().add(endpoint(node, endpoint));
+                }));
+        return response;
+    }
+
+    private static NodeEndpoint endpoint(NodeInfo node, Endpoint endpoint) {
+        return new NodeEndpoint()
+                .setNodeId(node.id())
+                .setHost(endpoint.host())
+                .setPort(endpoint.port())
+                .setRack(node.rack().orElse(null));
+    }
+}

@@ -1,0 +1,153 @@
+package io.barnabas.net.broker.api.topic;
+
+import io.barnabas.log.directory.SetAsideLog;
+import io.barnabas.log.inspect.SetAsideFiles;
+import io.barnabas.log.segment.DiskFault;
+import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.admin.message.SetAsideMessages;
+import io.barnabas.net.admin.message.SetAsideMessages.Contents;
+import io.barnabas.net.admin.message.SetAsideMessages.Listing;
+import io.barnabas.net.admin.message.SetAsideMessages.Log;
+import io.barnabas.net.admin.message.SetAsideMessages.Part;
+import io.barnabas.net.admin.message.SetAsideMessages.Query;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.feature.copy.link.status.rules.MirroredBackRule;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.message.DescribeLogDirsResponseData;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers the {@link SetAsideMessages} of clients that may describe the cluster, a few at a time and never on an event loop. */
+final class SetAsideRequests {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SetAsideRequests.class);
+    private static final int AT_ONCE = 4;
+    private static final int MAX_WAITING = 64;
+    private static final int TOPIC_ID_LENGTH = 8;
+
+    private final Broker broker;
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            AT_ONCE,
+            AT_ONCE,
+            1,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(MAX_WAITING),
+            Thread.ofPlatform().daemon().name("set-aside-request-", 0).factory());
+
+    SetAsideRequests(Broker broker) {
+        this.broker = broker;
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    /** Returns the logs of a node that operators are shown. */
+    static List<SetAsideLog> reported(Broker broker) {
+        long nowMs = System.currentTimeMillis();
+        return broker.partitions().setAside().list().stream()
+                .filter(log -> log.isReported(nowMs)
+                        && !MirroredBackRule.covers(broker.quorum().image(), log))
+                .toList();
+    }
+
+    CompletableFuture<DescribeLogDirsResponseData> handle(Access access, String query) {
+        try {
+            return CompletableFuture.supplyAsync(() -> answer(access, query), threads);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.completedFuture(
+                    SetAsideMessages.refusal("too many requests for set-aside logs are waiting"));
+        }
+    }
+
+    private DescribeLogDirsResponseData answer(Access access, String json) {
+        try {
+            Query query = Optional.ofNullable(ReportJson.read(json, Query.class))
+                    .orElseThrow(() -> new IOException("the request is empty"));
+            return switch (query.action()) {
+                case LIST -> SetAsideMessages.response(list());
+                case DESCRIBE -> {
+                    SetAsideFiles files = open(access, query);
+                    yield SetAsideMessages.response(new Contents(
+                            files.segments(),
+                            files.journaled().orElse(null),
+                            files.startOffset(),
+                            files.reachedOffset()));
+                }
+                case READ -> {
+                    SetAsideFiles.Part part = open(access, query).read(query.file(), query.position());
+                    yield SetAsideMessages.response(new Part(part.fault().orElse(null), part.next()), part.batches());
+                }
+                case DELETE -> delete(access, query.ids());
+            };
+        } catch (IOException e) {
+            return SetAsideMessages.refusal(DiskFault.reasonOf(e));
+        }
+    }
+
+    private Listing list() {
+        long nowMs = System.currentTimeMillis();
+        long undecided = broker.partitions().setAside().list().stream()
+                .filter(log -> !log.isReported(nowMs))
+                .count();
+        return new Listing(
+                reported(broker).stream()
+                        .map(log -> new Log(
+                                broker.nodeId(),
+                                log.id(),
+                                log.topic(),
+                                log.partitionId().toString().substring(0, TOPIC_ID_LENGTH),
+                                log.partition(),
+                                log.sizeInBytes(),
+                                log.timeMs(),
+                                log.reason().description(),
+                                log.path().toString()))
+                        .toList(),
+                broker.partitions().directories().stream()
+                        .filter(directory -> directory.offline().isPresent())
+                        .map(directory -> directory.path().toString())
+                        .toList(),
+                undecided);
+    }
+
+    private SetAsideFiles open(Access access, Query query) throws IOException {
+        SetAsideLog log = broker.partitions().setAside().list().stream()
+                .filter(one -> query.ids().equals(List.of(one.id())))
+                .findFirst()
+                .orElseThrow(() -> new IOException("the set-aside log no longer exists"));
+        if (!access.allowsTopic(Operation.READ, log.topic())) {
+            throw new IOException("you may not read topic '" + log.topic() + "'");
+        }
+        // Without the topic's name, an ACL that denies reading it cannot match.
+        if (log.topic().equals(log.partitionId().toString()) && !access.allowsCluster(Operation.ALTER)) {
+            throw new IOException("the log's topic is unknown, and you may not alter the cluster");
+        }
+        return new SetAsideFiles(log.path());
+    }
+
+    private DescribeLogDirsResponseData delete(Access access, List<String> ids) throws IOException {
+        if (!access.allowsCluster(Operation.ALTER)) {
+            throw new IOException("you may not alter the cluster");
+        }
+        Set<String> wanted = new HashSet<>(ids);
+        for (SetAsideLog log : broker.partitions().setAside().list()) {
+            if (wanted.contains(log.id())) {
+                broker.partitions().setAside().delete(log.id());
+                LOG.info(
+                        "deleted the set-aside log {} of {}:{} at an operator's request",
+                        log.path(),
+                        log.topic(),
+                        log.partition());
+            }
+        }
+        return SetAsideMessages.response(ids.size());
+    }
+}

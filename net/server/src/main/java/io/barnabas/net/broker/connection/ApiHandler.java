@@ -1,0 +1,27 @@
+package io.barnabas.net.broker.connection;
+
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/**
+ * Handles the requests of one Kafka API. The versions served are listed with the handler in {@code KafkaApis}.
+ *
+ * <p>{@code handle} runs on the connection's event loop, or elsewhere when the table says that it takes long, and must not
+ * block. Work done before it returns happens in the order of the connection's requests (dispatched); work left to the
+ * returned stage may overlap with later requests (produced). Responses always leave in the order of the requests.
+ *
+ * @param <Q> the request message
+ * @param <A> the response message
+ */
+@FunctionalInterface
+public interface ApiHandler<Q extends ApiMessage, A extends ApiMessage> {
+
+    /**
+     * Handles one request.
+     *
+     * @return a stage that completes with the response; null or a stage of null when the protocol has no response (Produce
+     *     with acks=0). A stage that fails closes the connection, and is logged as an error unless it is a {@link
+     *     DropConnectionException}. The stage is cancelled when the connection ends before it completes.
+     */
+    CompletionStage<A> handle(RequestContext context, Q request);
+}

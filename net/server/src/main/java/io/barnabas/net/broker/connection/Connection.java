@@ -1,0 +1,436 @@
+package io.barnabas.net.broker.connection;
+
+import io.barnabas.net.Causes;
+import io.barnabas.net.ConnectionLimit;
+import io.barnabas.net.RefusalLog;
+import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.broker.security.login.Login;
+import io.barnabas.net.frame.ArrivedFrame;
+import io.barnabas.net.frame.FrameMemory;
+import io.barnabas.net.frame.FrameReader;
+import io.barnabas.net.frame.RefusedFrameException;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.util.ReferenceCounted;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.network.ClientInformation;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * One client's connection: reads requests and writes responses in the same order. An error here ends this connection and
+ * affects no other.
+ */
+final class Connection extends ChannelInboundHandlerAdapter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+    private static final RefusalLog REFUSALS = new RefusalLog(LOG, Level.INFO);
+
+    /** Reading pauses while more requests than this wait for their answers; clients pipeline far fewer. */
+    private static final int MAX_PENDING_REQUESTS = 64;
+
+    private static final int MAX_SOFTWARE_CHARS = 256;
+
+    private final String listener;
+    private final ConnectionLimit limit;
+    private final AccessControl control;
+    private final Login login;
+    private final int largestFrame;
+    private final FrameMemory memory;
+    private final FrameReader frames;
+    private final RequestDecoder decoder;
+    private final RequestLatencies latencies;
+    private final ResponseOrderer<Outgoing> orderer = new ResponseOrderer<>();
+    /** The responses that handlers have not completed yet. */
+    private final Set<CompletableFuture<?>> waiting = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private final Throttle throttle;
+    private final Turns turns;
+    private final Set<ApiKeys> asked = EnumSet.noneOf(ApiKeys.class);
+
+    private ClientInformation software = ClientInformation.EMPTY;
+    private long pendingBytes;
+    /** Until when the client is throttled; 0 when it is not. */
+    private long silentUntilNs;
+
+    /**
+     * Whether the client has sent a request after its login, if it needs one. When there are too many connections, used ones
+     * are kept.
+     */
+    private boolean isUsed;
+
+    private final Departure departure = new Departure();
+    private boolean ended;
+
+    /** A response that is not encoded yet. */
+    private record Outgoing(Request request, long arrivedNs, ApiMessage body) {}
+
+    /**
+     * Creates the state of a connection.
+     *
+     * @param frames reads the frames, and is paused while too many requests wait for their responses
+     * @param longWork threads for requests that would hold up the event loop
+     */
+    Connection(
+            KafkaListenerConfig config,
+            Login login,
+            ApiTable apis,
+            FrameMemory memory,
+            FrameReader frames,
+            Executor longWork) {
+        this.listener = config.name();
+        this.limit = config.limit();
+        this.control = config.security().control();
+        this.login = login;
+        this.largestFrame = largestFrame(config, memory);
+        this.memory = memory;
+        this.frames = frames;
+        this.decoder = new RequestDecoder(apis, memory.forOneRequest());
+        this.latencies = apis.latencies();
+        this.throttle = new Throttle(config.security().quotas(), login);
+        this.turns = new Turns(longWork, throttle::answered);
+    }
+
+    /** Returns the longest request that an authenticated client may send. */
+    static int largestFrame(KafkaListenerConfig config, FrameMemory memory) {
+        return Math.min(config.maxRequestBytes(), memory.largestFrame());
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext channel, Object message) {
+        ArrivedFrame frame = (ArrivedFrame) message;
+        if (ended) {
+            // The frame arrived together with the one that ended the connection.
+            frame.memory().giveBack();
+            return;
+        }
+        long arrivedNs = System.nanoTime();
+        Request request;
+        try {
+            request = login.takesBareTokens() ? decoder.token(frame) : decoder.decode(frame);
+        } catch (RequestDecoder.BadRequestException e) {
+            refused("unreadable requests", channel, Causes.message(e));
+            frame.memory().giveBack();
+            end(channel);
+            return;
+        }
+        ResponseOrderer.Slot<Outgoing> slot = orderer.arrived();
+        pendingBytes += request.sizeInBytes();
+        regulate(channel);
+        dispatch(channel, request, arrivedNs, slot);
+    }
+
+    private void dispatch(
+            ChannelHandlerContext channel, Request request, long arrivedNs, ResponseOrderer.Slot<Outgoing> slot) {
+        if (request.message() instanceof ApiVersionsRequestData hello
+                && hello.clientSoftwareName().length()
+                                + hello.clientSoftwareVersion().length()
+                        <= MAX_SOFTWARE_CHARS) {
+            software = new ClientInformation(hello.clientSoftwareName(), hello.clientSoftwareVersion());
+        }
+        RequestContext context = new RequestContext(
+                request.version(),
+                request.correlationId(),
+                request.clientId(),
+                software,
+                asked.add(request.api().key()),
+                listener,
+                (InetSocketAddress) channel.channel().remoteAddress(),
+                login,
+                control.of(
+                        login.principal(), (InetSocketAddress) channel.channel().remoteAddress()),
+                throttle.mutations(),
+                channel.channel().eventLoop(),
+                departure,
+                request.memory());
+        CompletionStage<? extends ApiMessage> answer;
+        try {
+            if (!login.admits(request.api().key())) {
+                throw new DropConnectionException("the client had not authenticated, or its session had expired");
+            }
+            if (!isUsed && login.isKnown()) {
+                isUsed = true;
+                limit.use(channel.channel());
+            }
+            answer = turns.isFreeFor(request)
+                    ? handle(request, context)
+                    : turns.take(request, context.eventLoop(), () -> handle(request, context));
+        } catch (RuntimeException e) {
+            request.memory().giveBack();
+            fail(channel, request, e);
+            return;
+        }
+        if (answer == null) {
+            request.memory().giveBack();
+            answered(channel, slot, request, arrivedNs, null);
+            return;
+        }
+        CompletableFuture<? extends ApiMessage> future = answer.toCompletableFuture();
+        waiting.add(future);
+        future.whenComplete((body, error) -> {
+            request.memory().giveBack();
+            onEventLoop(channel, body, () -> {
+                waiting.remove(future);
+                if (error == null) {
+                    answered(channel, slot, request, arrivedNs, body);
+                } else {
+                    fail(channel, request, error);
+                }
+            });
+        });
+    }
+
+    private static void onEventLoop(ChannelHandlerContext channel, ApiMessage body, Runnable task) {
+        if (channel.executor().inEventLoop()) {
+            task.run();
+            return;
+        }
+        try {
+            channel.executor().execute(task);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("a response came after the listener's end", e);
+            SliceRecords.releaseAll(body);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the table pairs each handler with the messages of its API
+    private CompletionStage<? extends ApiMessage> handle(Request request, RequestContext context) {
+        ApiKeys key = request.api().key();
+        Errors refusal = request.api().refusal(context.access(), request.message());
+        if (refusal != Errors.NONE) {
+            return CompletableFuture.completedFuture(Refusal.of(key, request.version(), request.message(), refusal));
+        }
+        ApiHandler<ApiMessage, ApiMessage> handler =
+                (ApiHandler<ApiMessage, ApiMessage>) request.api().handler();
+        long sinceNs = System.nanoTime();
+        try {
+            CompletionStage<ApiMessage> answer = handler.handle(context, request.message());
+            ChangeLog.follow(context, request.message(), answer);
+            return answer;
+        } finally {
+            throttle.worked(sinceNs);
+            latencies.of(key).local().recordSince(sinceNs);
+        }
+    }
+
+    private void answered(
+            ChannelHandlerContext channel,
+            ResponseOrderer.Slot<Outgoing> slot,
+            Request request,
+            long arrivedNs,
+            @Nullable ApiMessage body) {
+        if (ended) {
+            if (body != null) {
+                SliceRecords.releaseAll(body);
+            }
+            return;
+        }
+        pendingBytes -= request.sizeInBytes();
+        int silentMs = body instanceof WrittenMessage written ? written.throttleMs() : throttle.answered(request, body);
+        if (silentMs > 0) {
+            silence(channel, silentMs);
+        }
+        if (login.isKnown()) {
+            frames.limit(largestFrame);
+        }
+        if (body == null) {
+            recordLatency(request, arrivedNs);
+        }
+        List<Outgoing> leaving = orderer.ready(slot, body == null ? null : new Outgoing(request, arrivedNs, body));
+        for (Outgoing outgoing : leaving) {
+            write(channel, outgoing);
+            recordLatency(outgoing.request(), outgoing.arrivedNs());
+        }
+        if (login.isRefused()) {
+            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(done -> end(channel));
+        } else if (!leaving.isEmpty()) {
+            channel.flush();
+        }
+        regulate(channel);
+    }
+
+    private void recordLatency(Request request, long arrivedNs) {
+        latencies.of(request.api().key()).total().recordSince(arrivedNs);
+    }
+
+    private void silence(ChannelHandlerContext channel, int silentMs) {
+        silentUntilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(silentMs);
+        channel.executor().schedule(() -> regulate(channel), silentMs + 1L, TimeUnit.MILLISECONDS);
+    }
+
+    private boolean isSilent() {
+        return silentUntilNs != 0 && System.nanoTime() - silentUntilNs < 0;
+    }
+
+    private void write(ChannelHandlerContext channel, Outgoing outgoing) {
+        if (ended) {
+            // The previous response could not be encoded.
+            SliceRecords.releaseAll(outgoing.body());
+            return;
+        }
+        Request request = outgoing.request();
+        if (request.bare()) {
+            writeToken(channel, (SaslAuthenticateResponseData) outgoing.body());
+            return;
+        }
+        List<ReferenceCounted> pieces;
+        try {
+            // ApiVersions of an unknown version is answered in version 0.
+            short version = request.api().serves(request.version()) ? request.version() : 0;
+            ApiMessage body = ListOffsetsV0.is(request.api().key().id, version)
+                    ? WrittenMessage.of(outgoing.body(), version, 0)
+                    : outgoing.body();
+            pieces = ResponseEncoder.encode(
+                    channel.alloc(), request.api().key(), version, request.correlationId(), body);
+        } catch (RuntimeException e) {
+            SliceRecords.releaseAll(outgoing.body());
+            fail(channel, request, e);
+            return;
+        }
+        ReferenceCounted last = pieces.getLast();
+        for (ReferenceCounted piece : pieces) {
+            channel.write(piece, piece == last ? promise(channel, pieces) : channel.voidPromise());
+        }
+    }
+
+    /** Answers a bare SASL token with a bare token. For a refusal there is none: the client only sees the connection end. */
+    private static void writeToken(ChannelHandlerContext channel, SaslAuthenticateResponseData answer) {
+        if (answer.errorCode() == Errors.NONE.code()) {
+            byte[] token = answer.authBytes();
+            channel.write(
+                    channel.alloc()
+                            .buffer(Integer.BYTES + token.length)
+                            .writeInt(token.length)
+                            .writeBytes(token),
+                    channel.voidPromise());
+        }
+    }
+
+    /**
+     * Returns the promise for a response's last piece. A long response counts as held memory until the client has received
+     * it.
+     */
+    private ChannelPromise promise(ChannelHandlerContext channel, List<ReferenceCounted> pieces) {
+        int bytes = 0;
+        for (ReferenceCounted piece : pieces) {
+            bytes += piece instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
+        }
+        return bytes <= FrameMemory.SMALL
+                ? channel.voidPromise()
+                : channel.newPromise().addListener(memory.unsent(channel.channel(), bytes));
+    }
+
+    private void fail(ChannelHandlerContext channel, Request request, Throwable error) {
+        if (ended) {
+            return;
+        }
+        Throwable cause = Causes.of(error);
+        ApiKeys key = request.api().key();
+        if (cause instanceof DropConnectionException) {
+            refused("connections closed after " + key, channel, Causes.message(cause));
+        } else {
+            REFUSALS.failed(
+                    key + " fails with " + cause.getClass().getName(),
+                    key + " version " + request.version() + " from "
+                            + channel.channel().remoteAddress() + " failed; closing the connection",
+                    cause);
+        }
+        end(channel);
+    }
+
+    private static void refused(String kind, ChannelHandlerContext channel, String reason) {
+        SocketAddress remote = channel.channel().remoteAddress();
+        REFUSALS.refused(kind, remote, "closing the connection from " + remote + ": " + reason);
+    }
+
+    /** Ends the connection: drops all requests and responses that are under way. */
+    private void end(ChannelHandlerContext channel) {
+        if (ended) {
+            return;
+        }
+        ended = true;
+        orderer.drop().forEach(outgoing -> SliceRecords.releaseAll(outgoing.body()));
+        List<CompletableFuture<?>> unanswered = List.copyOf(waiting);
+        waiting.clear();
+        unanswered.forEach(future -> future.cancel(false));
+        channel.close();
+        departure.end().complete(null);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext channel) {
+        end(channel);
+        channel.fireChannelInactive();
+    }
+
+    private void regulate(ChannelHandlerContext channel) {
+        // A bare token of GSSAPI may be empty, and only its outcome tells whether the next frame is a token or a
+        // request.
+        boolean bare = login.takesBareTokens();
+        frames.allowEmpty(bare);
+        if (!isSilent()
+                && orderer.pending() < (bare ? 1 : MAX_PENDING_REQUESTS)
+                && pendingBytes < memory.forOneConnection()
+                && channel.channel().isWritable()) {
+            frames.resume();
+        } else {
+            frames.pause();
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext channel) {
+        regulate(channel);
+        channel.fireChannelWritabilityChanged();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext channel, Object event) {
+        if (event instanceof IdleStateEvent && orderer.pending() == 0) {
+            end(channel);
+        } else {
+            channel.fireUserEventTriggered(event);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext channel, Throwable cause) {
+        if (cause instanceof RefusedFrameException) {
+            refused("rejected frames", channel, Causes.message(cause));
+        } else if (cause.getCause() instanceof SSLException wrong) {
+            refused("connections with a failed TLS handshake", channel, Causes.message(wrong));
+        } else if (cause instanceof IOException) {
+            LOG.debug("connection from {} broke", channel.channel().remoteAddress(), cause);
+        } else {
+            REFUSALS.failed(
+                    "connections fail with " + cause.getClass().getName(),
+                    "connection from " + channel.channel().remoteAddress() + " failed",
+                    cause);
+        }
+        end(channel);
+    }
+}

@@ -1,0 +1,63 @@
+package io.barnabas.net.broker.health.rules;
+
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
+import java.util.List;
+
+/**
+ * One problem, and what to do about it.
+ *
+ * @param text a sentence that says what is wrong
+ * @param advice what to do, with commands in single quotes; may be empty
+ * @param nodes the nodes concerned
+ * @param partitions all partitions concerned, such as {@code orders:0}; the text names only the first few
+ */
+public record Finding(
+        Severity severity, Kind kind, String text, String advice, List<Integer> nodes, List<String> partitions) {
+
+    /** The subject of a finding, for programs and as the label of a metric. */
+    public enum Kind {
+        NO_QUORUM,
+        OFFLINE_PARTITIONS,
+        UNKNOWN_PARTITIONS,
+        NODE_DOWN,
+        NODE_SILENT,
+        DISK_FULL,
+        DISK_NEARLY_FULL,
+        DISK_SLOW,
+        DIRECTORY_OFFLINE,
+        REPLICA_STOPPED,
+        UNDER_REPLICATED,
+        RESTORE_UNFINISHED,
+        REMOTE_STORAGE,
+        FEW_VOTERS,
+        INTERNAL_TOPIC_UNREPLICATED,
+        RECOVERED_UNREPLICATED,
+        SHUT_OUT_NODE,
+        RIVAL_HISTORY,
+        SETTINGS_UNCONFIRMED,
+        SET_ASIDE,
+        LINK_BEHIND,
+        LINK_STOPPED,
+        LINK_PROBLEM,
+        DELIVERY_OVERDUE,
+        DELIVERY_REFUSED,
+        NEAR_LIMIT,
+        DEAD_LETTERS_UNWRITTEN,
+        NETWORK_FAULT,
+        CLOCK_WRONG,
+        TRANSACTION_HANGING,
+        /** A problem of the connection from a command to the nodes, or a kind of a later release. */
+        @JsonEnumDefaultValue
+        OTHER
+    }
+
+    /** Creates a finding that concerns no particular node or partition. */
+    public static Finding of(Severity severity, Kind kind, String text, String advice) {
+        return new Finding(severity, kind, text, advice, List.of(), List.of());
+    }
+
+    /** Returns the text and the advice as one line. */
+    public String line() {
+        return advice.isEmpty() ? text : text + " " + advice;
+    }
+}

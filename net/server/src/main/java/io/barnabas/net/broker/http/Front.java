@@ -1,0 +1,15 @@
+package io.barnabas.net.broker.http;
+
+import io.netty.handler.codec.http.HttpHeaders;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+
+/** Answers HTTP requests: the {@link Router}, or a notice while the node does not serve. */
+interface Front {
+
+    /** Returns the principal of a request; refuses the request when its login is wrong or its origin is not allowed. */
+    String admit(String path, HttpHeaders headers, InetSocketAddress remote) throws RefusedException;
+
+    /** Answers a request that was admitted. */
+    Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException;
+}

@@ -1,0 +1,32 @@
+package io.barnabas.net.broker.http;
+
+import io.barnabas.net.tls.ListenerTls;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Answers all requests with the reason why a running node does not serve yet, or no longer does. */
+final class Notice implements Front {
+
+    private final Supplier<String> reason;
+    private final HealthPage health;
+
+    Notice(Supplier<String> reason) {
+        this.reason = reason;
+        this.health = new HealthPage(() -> Optional.of(reason.get()));
+    }
+
+    @Override
+    public String admit(String path, HttpHeaders headers, InetSocketAddress remote) {
+        return ListenerTls.ANONYMOUS;
+    }
+
+    @Override
+    public Reply answer(PageRequest visit) throws RefusedException {
+        if (visit.path().startsWith(HealthPage.PATH)) {
+            return health.answer(visit);
+        }
+        throw new RefusedException(503, reason.get());
+    }
+}

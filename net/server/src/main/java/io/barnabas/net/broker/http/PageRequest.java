@@ -1,0 +1,76 @@
+package io.barnabas.net.broker.http;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.UserText;
+import io.barnabas.net.schema.format.value.InvalidJsonException;
+import io.barnabas.net.schema.format.value.JsonText;
+import io.barnabas.net.schema.format.value.WholeNumber;
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One HTTP request.
+ *
+ * @param uri the path and the query, not decoded
+ * @param path the path without the query, beginning with a slash
+ * @param query the part after the question mark, by name
+ * @param accept the media types that the client accepts
+ * @param principal the authenticated user, as {@code User:name}
+ */
+public record PageRequest(
+        HttpMethod method,
+        String uri,
+        String path,
+        Map<String, List<String>> query,
+        String accept,
+        byte[] body,
+        String principal,
+        InetSocketAddress remote) {
+
+    /** Returns a parameter in the query; refuses one that is given twice with different values. */
+    public Optional<String> query(String name) throws RefusedException {
+        List<String> values = query.getOrDefault(name, List.of());
+        if (values.stream().distinct().count() > 1) {
+            throw new RefusedException(400, name + " is given twice with different values; give it once");
+        }
+        return values.stream().findFirst().filter(value -> !value.isEmpty());
+    }
+
+    /** Returns whether a parameter in the query is given, with another value than one that means "no". */
+    public boolean flag(String name) throws RefusedException {
+        return query(name).filter(value -> !value.matches("(?i)0|false|no|off")).isPresent();
+    }
+
+    /** Returns a parameter in the query as a number. */
+    public long number(String name, long otherwise) throws RefusedException {
+        return number(name, otherwise, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    /** Returns a parameter in the query as a number from {@code min} to {@code max}. */
+    public long number(String name, long otherwise, long min, long max) throws RefusedException {
+        try {
+            return query(name)
+                    .map(text -> WholeNumber.parse(name, text, min, max))
+                    .orElse(otherwise);
+        } catch (IllegalArgumentException e) {
+            throw new RefusedException(400, Causes.message(e));
+        }
+    }
+
+    /** Returns the body as a JSON object, with its numbers as they are written. */
+    public ObjectNode json() throws RefusedException {
+        try {
+            if (JsonText.read(UserText.decode(body)) instanceof ObjectNode object) {
+                return object;
+            }
+        } catch (IOException | InvalidJsonException e) {
+            throw new RefusedException(400, "the body is not valid JSON: " + e.getMessage());
+        }
+        throw new RefusedException(400, "the body is not a JSON object");
+    }
+}

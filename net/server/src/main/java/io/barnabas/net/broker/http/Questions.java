@@ -1,0 +1,54 @@
+package io.barnabas.net.broker.http;
+
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.Causes;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.Peers.Visitor;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/**
+ * Sends Kafka requests to nodes of the cluster on behalf of an HTTP request, with the rights that its user has as a client.
+ */
+public final class Questions {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final Broker broker;
+
+    public Questions(Broker broker) {
+        this.broker = broker;
+    }
+
+    public static Visitor visitor(PageRequest visit) {
+        return new Visitor(visit.principal(), visit.remote().getAddress());
+    }
+
+    public ApiMessage ask(PageRequest visit, NodeInfo node, short version, ApiMessage request)
+            throws RefusedException, InterruptedException {
+        return await(broker.peers().ask(node, visitor(visit), version, request, TIMEOUT));
+    }
+
+    /** Sends a request to the coordinator of a group. */
+    public ApiMessage askCoordinator(PageRequest visit, String group, short version, ApiMessage request)
+            throws RefusedException, InterruptedException {
+        NodeInfo node = broker.quorum()
+                .image()
+                .node(broker.quorum().image().coordinator(group).nodeId())
+                .orElseThrow(() -> new RefusedException(503, "group " + group + " currently has no coordinator"));
+        return ask(visit, node, version, request);
+    }
+
+    public static <T> T await(CompletableFuture<T> answer) throws RefusedException, InterruptedException {
+        try {
+            return answer.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ApiException refusal
+                    ? new RefusedException(409, Causes.message(refusal))
+                    : new RefusedException(503, "no response: " + Causes.message(e));
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.barnabas.net.broker.http;
+
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.health.HealthCheck;
+import io.barnabas.net.broker.health.VerdictJson;
+import io.barnabas.net.broker.health.rules.Severity;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.broker.security.access.AccessControl;
+
+/** Serves the health verdict of the whole cluster: all of it as JSON to users, and its status alone to monitors. */
+final class VerdictPage implements Page {
+
+    static final String PATH = "/api/v1/health";
+
+    /** Needs no login, and so names nothing. */
+    static final String STATUS_PATH = "/health";
+
+    private final HealthCheck health;
+    private final AccessControl control;
+
+    VerdictPage(Broker broker, AccessControl control) {
+        this.health = new HealthCheck(broker);
+        this.control = control;
+    }
+
+    @Override
+    public Reply answer(PageRequest visit) throws RefusedException, InterruptedException {
+        return switch (visit.path()) {
+            case PATH ->
+                Reply.json(VerdictJson.write(
+                        Questions.await(health.verdict(control.of(visit.principal(), visit.remote())))));
+            case STATUS_PATH -> {
+                Severity status = Questions.await(health.verdict(Access.OPEN)).status();
+                yield Reply.text(status == Severity.ERROR ? 503 : 200, VerdictJson.label(status));
+            }
+            default -> throw new RefusedException(404, "there is nothing at " + visit.path());
+        };
+    }
+}

@@ -1,0 +1,101 @@
+package io.barnabas.net.broker.metrics;
+
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.health.HealthCheck;
+import io.barnabas.net.broker.health.VerdictJson;
+import io.barnabas.net.broker.health.rules.Finding;
+import io.barnabas.net.broker.health.rules.Severity;
+import io.barnabas.net.broker.health.rules.Verdict;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.feature.copy.link.LinkMetrics;
+import io.barnabas.net.feature.copy.link.status.LinkSurvey;
+import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The metrics of the health verdict and of links. Only the leader of the metadata quorum computes it; the other nodes report zeros, so that
+ * the sum over all nodes is the cluster.
+ */
+final class HealthMetrics {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HealthMetrics.class);
+
+    /** Well below the ten seconds that Prometheus waits for all metrics. */
+    private static final long TIMEOUT_S = 4;
+
+    private static final Verdict ZEROS = new Verdict(
+            Severity.OK,
+            new Verdict.Nodes(0, 0, 0, 0),
+            new Verdict.Partitions(0, 0, 0, 0, 0),
+            List.of(),
+            List.of(),
+            null);
+
+    private final HealthCheck health;
+    private final LinkSurvey links;
+
+    /** The verdict of the last scrape, which stands in when the next one takes too long. */
+    private volatile Optional<Verdict> last = Optional.empty();
+
+    HealthMetrics(Broker broker) {
+        this.health = new HealthCheck(broker);
+        this.links = new LinkSurvey(broker);
+    }
+
+    /** Returns the metrics; they have no values while a new leader of the quorum has no verdict yet. */
+    List<MetricSnapshot> collect(boolean isController) {
+        Family offline = new Family(Metric.OFFLINE_PARTITIONS);
+        Family partitions = new Family(Metric.HEALTH_PARTITIONS);
+        Family findings = new Family(Metric.HEALTH_FINDINGS);
+        // This survey has a shorter timeout than the verdict, and runs beside it.
+        CompletableFuture<List<LinkStatus>> ofLinks =
+                isController ? links.all() : CompletableFuture.completedFuture(List.of());
+        verdict(isController).ifPresent(verdict -> {
+            offline.add(verdict.partitions().offline());
+            partitions.add(verdict.partitions().online(), "online");
+            partitions.add(verdict.partitions().underReplicated(), "under_replicated");
+            partitions.add(verdict.partitions().offline(), "offline");
+            partitions.add(verdict.partitions().unknown(), "unknown");
+            for (Finding.Kind kind : Finding.Kind.values()) {
+                findings.add(
+                        verdict.findings().stream()
+                                .filter(finding -> finding.kind() == kind && finding.severity() != Severity.OK)
+                                .count(),
+                        VerdictJson.label(kind));
+            }
+        });
+        return Stream.concat(
+                        Stream.of(offline.snapshot(), partitions.snapshot(), findings.snapshot()),
+                        LinkMetrics.of(ofLinks.join()).stream())
+                .toList();
+    }
+
+    private Optional<Verdict> verdict(boolean isController) {
+        if (!isController) {
+            last = Optional.empty();
+            return Optional.of(ZEROS);
+        }
+        try {
+            health.verdict(Access.OPEN)
+                    .thenAccept(verdict -> last = Optional.of(verdict))
+                    .get(TIMEOUT_S, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            LOG.debug("the health check takes too long, so the metrics repeat the verdict of the last scrape");
+        } catch (ExecutionException e) {
+            LOG.warn("the health verdict is missing from the metrics: {}", e.toString());
+            last = Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return last;
+    }
+}

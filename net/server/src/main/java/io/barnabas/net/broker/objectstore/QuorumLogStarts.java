@@ -1,0 +1,70 @@
+package io.barnabas.net.broker.objectstore;
+
+import io.barnabas.log.TieredLogStarts;
+import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.RecoveryState;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.Causes;
+import java.io.IOException;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
+
+/** The log start offsets of tiered partitions, kept by the metadata quorum. */
+public record QuorumLogStarts(MetadataQuorum quorum) implements TieredLogStarts {
+    @Override
+    public boolean isAvailable() {
+        return quorum.image().has(FeatureLevels.Feature.TIERED_LOG_STATE);
+    }
+
+    @Override
+    public OptionalLong known(String directory, int partition) {
+        MetadataImage image = quorum.image();
+        return StorageLayout.topicAt(image, directory)
+                .map(topic -> StorageLayout.reportedStart(image, topic, partition))
+                .orElse(OptionalLong.empty());
+    }
+
+    @Override
+    public long rivalGivenUpMs() {
+        return RecoveryState.of(quorum.image()).rejoinedMs();
+    }
+
+    @Override
+    public void catchUp() throws IOException {
+        if (isAvailable()) {
+            propose(MetadataCommand.NOTHING);
+        }
+    }
+
+    @Override
+    public void report(String directory, int partition, Report report) throws IOException {
+        if (isAvailable()) {
+            MetadataImage image = quorum.image();
+            TopicInfo topic = StorageLayout.topicAt(image, directory)
+                    .orElseThrow(() -> new IOException("no topic uploads to " + directory + " any longer"));
+            propose(new MetadataCommand.ReportTieredLog(
+                    topic.id(),
+                    partition,
+                    report.leaderEpoch(),
+                    StorageLayout.directoryId(image, topic),
+                    report.startOffset(),
+                    report.isRepaired()));
+        }
+    }
+
+    private void propose(MetadataCommand command) throws IOException {
+        try {
+            if (quorum.propose(command).join() instanceof CommandResult.Refused refused) {
+                throw new IOException("the metadata quorum rejected the log start offset: " + refused.message());
+            }
+        } catch (CompletionException e) {
+            throw new IOException(
+                    "the metadata quorum, which stores the log start offset, does not respond: " + Causes.message(e),
+                    e);
+        }
+    }
+}

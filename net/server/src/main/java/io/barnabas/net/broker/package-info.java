@@ -1,0 +1,5 @@
+/** The parts of a node that every cluster uses. {@link io.barnabas.net.broker.Broker} is their entry point. */
+@NullMarked
+package io.barnabas.net.broker;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,10 @@
+/**
+ * Transactions across nodes. A partition's leader and a group's coordinator send requests to the transaction coordinator
+ * ({@link io.barnabas.net.broker.transaction.CoordinatorClient}); the transaction coordinator sends transaction markers to the
+ * partitions' leaders ({@link io.barnabas.net.broker.transaction.MarkerWriter}). {@link io.barnabas.net.broker.transaction.PeerRpcServer}
+ * is the other end of both.
+ */
+@NullMarked
+package io.barnabas.net.broker.transaction;
+
+import org.jspecify.annotations.NullMarked;

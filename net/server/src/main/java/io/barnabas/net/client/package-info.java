@@ -1,5 +1,0 @@
-/** The client side of the Kafka protocol: requests that nodes and commands send to a node. */
-@NullMarked
-package io.barnabas.net.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Decisions that a node makes, and that a command shows before it asks the node to carry them out. */
-@NullMarked
-package io.barnabas.net.client.rules;
-
-import org.jspecify.annotations.NullMarked;

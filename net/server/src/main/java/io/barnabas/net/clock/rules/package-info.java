@@ -1,5 +1,0 @@
-/** The rules that derive one time of day from clocks that may be wrong. */
-@NullMarked
-package io.barnabas.net.clock.rules;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,43 @@
+package io.barnabas.net.common.config;
+
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.NodeOverrides;
+import java.util.Map;
+import java.util.Optional;
+
+/** Relates {@code default.replication.factor} to the size of the cluster: its automatic value, and its limit. */
+public final class DefaultReplicationFactor {
+
+    /** Enough replicas for a partition to tolerate the loss of one. */
+    private static final int USUAL = 3;
+
+    private DefaultReplicationFactor() {}
+
+    /**
+     * Returns the number of nodes that new replicas are meant for. A node that is down counts: a topic that is created during
+     * a restart must not have fewer replicas for the rest of its life.
+     */
+    public static int nodes(MetadataImage image) {
+        return Math.max(1, NodeOverrides.stayingNodes(image).size());
+    }
+
+    /** Returns 3, or {@code min.insync.replicas} if that is more, but at most the number of nodes. */
+    static int automatic(MetadataImage image, Map<String, String> settings) {
+        int minInsyncReplicas = TopicConfigs.MIN_INSYNC_REPLICAS.in(Map.of(), settings);
+        return Math.min(Math.max(USUAL, minInsyncReplicas), nodes(image));
+    }
+
+    /** Returns why the cluster cannot take the factor among changed settings; empty when it can, or there is none. */
+    public static Optional<String> validationError(MetadataImage image, Map<String, String> changed) {
+        Setting<Integer> setting = NodeKeys.DEFAULT_REPLICATION_FACTOR;
+        Optional<Integer> factor = setting.find(changed);
+        if (factor.isPresent() && !image.has(FeatureLevels.Feature.DYNAMIC_REPLICATION_FACTOR)) {
+            return Optional.of(
+                    setting.name() + " can be changed once all nodes run this release: run 'barnabas upgrade finish'");
+        }
+        return factor.filter(replicas -> replicas > nodes(image))
+                .map(replicas -> setting.refused(
+                        replicas, "topics would need " + replicas + " nodes, and the cluster has " + nodes(image)));
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * The settings of nodes, topics and groups, a {@link io.barnabas.net.config.Setting} each. The settings pages in
- * {@code docs/reference} and {@code conf/node.properties} are generated from them.
- */
-@NullMarked
-package io.barnabas.net.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Decides which changes of settings delete records or lower durability. */
-@NullMarked
-package io.barnabas.net.config.rules;
-
-import org.jspecify.annotations.NullMarked;

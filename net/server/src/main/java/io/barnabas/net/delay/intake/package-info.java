@@ -1,5 +1,0 @@
-/** Checks the records that producers send to a schedule topic, and to a topic that has one. */
-@NullMarked
-package io.barnabas.net.delay.intake;
-
-import org.jspecify.annotations.NullMarked;

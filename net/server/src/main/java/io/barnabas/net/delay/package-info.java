@@ -1,9 +1,0 @@
-/**
- * Delivers scheduled records. {@link io.barnabas.net.delay.Schedulers} runs a {@code Scheduler} for each schedule topic that the
- * node leads. That reads the {@code ScheduleLog} into an index in RocksDB, appends the notes that the rules ask for, and has the
- * {@code Target} write the records that are due.
- */
-@NullMarked
-package io.barnabas.net.delay;
-
-import org.jspecify.annotations.NullMarked;

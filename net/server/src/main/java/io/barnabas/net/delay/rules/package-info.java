@@ -1,9 +1,0 @@
-/**
- * The decisions of delayed delivery. A {@link io.barnabas.net.delay.rules.Schedule} is the state that the log of a schedule topic
- * adds up to; the {@link io.barnabas.net.delay.rules.Dispatcher} decides which notes its leader appends to that log, and a {@link
- * io.barnabas.net.delay.rules.Delivery} how the records of one intent reach their partition.
- */
-@NullMarked
-package io.barnabas.net.delay.rules;
-
-import org.jspecify.annotations.NullMarked;

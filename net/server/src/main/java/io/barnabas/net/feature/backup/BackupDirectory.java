@@ -1,0 +1,68 @@
+package io.barnabas.net.feature.backup;
+
+import com.google.protobuf.ByteString;
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.net.feature.backup.rules.BackupFormat;
+import io.barnabas.net.feature.backup.rules.BackupName;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The metadata backups among a cluster's objects, as of one listing. Every call blocks. */
+public final class BackupDirectory {
+
+    private static final String DIRECTORY = "metadata/";
+
+    private final ObjectStore objects;
+    private final SortedMap<BackupName, Long> sizes = new TreeMap<>();
+
+    /** Lists the backups. */
+    public BackupDirectory(ObjectStore objects) throws IOException {
+        this.objects = objects;
+        for (ObjectStore.Listed listed : objects.list(DIRECTORY)) {
+            BackupName.parse(listed.name()).ifPresent(name -> sizes.put(name, listed.size()));
+        }
+    }
+
+    static String keyOf(BackupName name) {
+        return DIRECTORY + name;
+    }
+
+    /** The backups, oldest first. */
+    public List<BackupName> names() {
+        return List.copyOf(sizes.keySet());
+    }
+
+    /**
+     * Downloads the first of some backups that is intact.
+     *
+     * @param skipped is told of each that is damaged or gone
+     * @throws IOException when the store fails, or a later release wrote the backup
+     */
+    public Optional<MetadataBackup> firstIntact(List<BackupName> names, Consumer<String> skipped) throws IOException {
+        for (BackupName name : names) {
+            long size = Objects.requireNonNull(sizes.get(name));
+            ByteString.Output bytes = ByteString.newOutput();
+            try {
+                objects.read(keyOf(name), 0, Math.min(size, MetadataBackup.MAX_BYTES), bytes);
+            } catch (NoSuchFileException e) {
+                skipped.accept(keyOf(name) + " no longer exists");
+                continue;
+            }
+            try {
+                return Optional.of(MetadataBackup.of(name, bytes.toByteString()));
+            } catch (BackupFormat.NewerFormatException e) {
+                throw e;
+            } catch (IOException e) {
+                // The parser's message may quote a credential.
+                skipped.accept(keyOf(name) + " is damaged");
+            }
+        }
+        return Optional.empty();
+    }
+}

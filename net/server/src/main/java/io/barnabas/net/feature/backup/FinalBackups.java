@@ -1,0 +1,139 @@
+package io.barnabas.net.feature.backup;
+
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.Causes;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.objectstore.ClusterStorage;
+import io.barnabas.net.broker.objectstore.StorageLayout;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The metadata backups that precede deletions of uploaded topics, because a deletion also removes the groups' positions. The
+ * node that receives the request takes the backup. The deletion waits until it is in memory, but not for the store.
+ */
+public final class FinalBackups implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FinalBackups.class);
+    private static final Duration CAPTURE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration UPLOAD_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+
+    private final Broker broker;
+    private final ClusterStorage storage;
+    private final ExecutorService captures = thread("backup-capture");
+    private final ExecutorService uploads = thread("backup-upload");
+    private final Semaphore freeBytes = new Semaphore(MetadataBackup.MAX_BYTES);
+    private Batch waiting = new Batch();
+
+    /** The deletions that share one backup. */
+    private record Batch(Set<String> topics, CompletableFuture<Void> captured) {
+        Batch() {
+            this(new HashSet<>(), new CompletableFuture<>());
+        }
+    }
+
+    public FinalBackups(Broker broker, ClusterStorage storage) {
+        this.broker = broker;
+        this.storage = storage;
+    }
+
+    private static ExecutorService thread(String name) {
+        return Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().daemon().name(name).factory());
+    }
+
+    /** Completes when the topic may be deleted, also if the backup has failed. */
+    public synchronized CompletableFuture<Void> beforeDeleting(TopicInfo topic) {
+        if (captures.isShutdown()
+                || StorageLayout.directoryOf(broker.quorum().image(), topic).isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (waiting.topics().isEmpty()) {
+            captures.execute(() -> capture(takeWaiting()));
+        }
+        waiting.topics().add(topic.name());
+        return waiting.captured()
+                .copy()
+                .orTimeout(CAPTURE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    warn(Set.of(topic.name()), failure);
+                    return null;
+                });
+    }
+
+    private synchronized Batch takeWaiting() {
+        Batch batch = waiting;
+        waiting = new Batch();
+        return batch;
+    }
+
+    private void capture(Batch batch) {
+        MetadataQuorum quorum = broker.quorum();
+        try {
+            // This node may not have applied the last commits yet.
+            MetadataBackups.await(quorum.propose(MetadataCommand.NOTHING));
+            if (new BackupWriter(quorum.image(), quorum.groupRecords()).hasPositionsIn(batch.topics())) {
+                BackupWriter.Encoded backup =
+                        BackupWriter.capture(broker, quorum.status().term());
+                if (!freeBytes.tryAcquire(backup.bytes().size())) {
+                    throw new IOException("too many backups are waiting for the store");
+                }
+                long deadlineNs = System.nanoTime() + UPLOAD_TIMEOUT.toNanos();
+                uploads.execute(() -> {
+                    try {
+                        upload(backup, deadlineNs);
+                    } catch (IOException | InterruptedException | RuntimeException e) {
+                        warn(batch.topics(), e);
+                    } finally {
+                        freeBytes.release(backup.bytes().size());
+                    }
+                });
+            }
+            batch.captured().complete(null);
+        } catch (IOException | RuntimeException e) {
+            batch.captured().completeExceptionally(e);
+        }
+    }
+
+    private void upload(BackupWriter.Encoded backup, long deadlineNs) throws IOException, InterruptedException {
+        ObjectStore objects = storage.at(backup.image()).orElseThrow(() -> new IOException("storage.url is not set"));
+        while (true) {
+            try {
+                ObjectStore.requireMarker(objects);
+                BackupWriter.upload(objects, backup);
+                return;
+            } catch (IOException e) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw e;
+                }
+                Thread.sleep(RETRY_PAUSE);
+            }
+        }
+    }
+
+    private static void warn(Set<String> topics, Throwable failure) {
+        LOG.warn(
+                "the last group offsets of {} were not backed up, so a restore gets earlier ones: {}",
+                topics,
+                Causes.message(failure));
+    }
+
+    @Override
+    public synchronized void close() {
+        captures.shutdownNow();
+        uploads.shutdownNow();
+    }
+}

@@ -1,0 +1,100 @@
+package io.barnabas.net.feature.backup.read;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.net.broker.objectstore.PrefixedStore;
+import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.broker.objectstore.StorageUrl;
+import io.barnabas.net.feature.backup.BackupDirectory;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The clusters that have a directory at a storage URL.
+ *
+ * @param root the {@code storage.url} that they were given; empty when the URL names a cluster's directory that was renamed
+ * @param clusters oldest first
+ */
+public record BackupStore(Optional<StorageUrl> root, List<StoredCluster> clusters) {
+
+    private static final Pattern STORAGE_ID = Pattern.compile("\\d{8}-[0-9a-f]{8}");
+    private static final Set<String> CONTENTS = Set.of("metadata/", StorageLayout.TOPICS);
+
+    /** The policy for calls that the store has failed. For any thread. */
+    public interface Retry {
+        /** Waits before the next attempt; returns false to give up. */
+        boolean pause(String cause, Duration failingFor);
+    }
+
+    /**
+     * Finds the clusters at a URL, which may also name the directory of one. A store that fails now is not tried again: the URL
+     * or the credentials are more likely wrong.
+     */
+    public static BackupStore open(StorageUrl url, Retry retry) throws IOException {
+        ObjectStore store = url.open();
+        Optional<StoredCluster> itself = cluster(url.name(), store, retry);
+        if (itself.isPresent()) {
+            return new BackupStore(
+                    url.parent().filter(_ -> STORAGE_ID.matcher(url.name()).matches()), List.of(itself.get()));
+        }
+        List<StoredCluster> clusters = new ArrayList<>();
+        for (ObjectStore.Listed listed : store.list("")) {
+            String name = listed.name().substring(0, listed.name().length() - 1);
+            if (listed.name().endsWith("/") && STORAGE_ID.matcher(name).matches()) {
+                cluster(name, PrefixedStore.under(store, name), retry).ifPresent(clusters::add);
+            }
+        }
+        clusters.sort(Comparator.comparing(StoredCluster::created));
+        return new BackupStore(Optional.of(url), List.copyOf(clusters));
+    }
+
+    private static Optional<StoredCluster> cluster(String id, ObjectStore objects, Retry retry) throws IOException {
+        Optional<ObjectStore.Versioned> marker = objects.get(ObjectStore.MARKER);
+        if (marker.isEmpty()) {
+            return withoutMarker(id, objects, retry);
+        }
+        ByteBuffer content = marker.get().bytes().duplicate();
+        String clusterId = "";
+        Instant created;
+        try {
+            JsonNode json = new ObjectMapper()
+                    .readTree(new ByteBufferBackedInputStream(marker.get().bytes()));
+            clusterId = json.path("clusterId").asText();
+            created = Instant.parse(json.path("created").asText());
+        } catch (IOException | DateTimeException damaged) {
+            // The marker only helps to choose among clusters.
+            created = Instant.EPOCH;
+        }
+        RetryingStore.Identity sameMarker = now -> now.get(ObjectStore.MARKER)
+                .filter(found -> found.bytes().equals(content))
+                .isPresent();
+        return Optional.of(
+                new StoredCluster(id, clusterId, created, true, new RetryingStore(objects, retry, sameMarker)));
+    }
+
+    /** Finds a cluster whose marker is lost. If it were passed over, another cluster's backup might be taken for the only one. */
+    private static Optional<StoredCluster> withoutMarker(String id, ObjectStore objects, Retry retry)
+            throws IOException {
+        RetryingStore.Identity hasObjects = now -> STORAGE_ID.matcher(id).matches()
+                ? now.list("").stream().anyMatch(listed -> CONTENTS.contains(listed.name()))
+                : !new BackupDirectory(now).names().isEmpty();
+        if (!hasObjects.holdsFor(objects)) {
+            return Optional.empty();
+        }
+        StoredCluster cluster =
+                new StoredCluster(id, "", Instant.EPOCH, false, new RetryingStore(objects, retry, hasObjects));
+        // Some servers go on listing the directories of a cluster whose objects were all deleted.
+        return cluster.hasObjects() ? Optional.of(cluster) : Optional.empty();
+    }
+}

@@ -1,0 +1,19 @@
+package io.barnabas.net.feature.backup.read;
+
+/**
+ * Offsets of a partition that a restore cannot bring back.
+ *
+ * @param to the offset after the last one; {@link #UNKNOWN} when nothing tells whether there were any
+ * @param isLoss whether the store should have them; otherwise they were not uploaded yet
+ */
+public record Gap(long from, long to, boolean isLoss, String reason) {
+    public static final long UNKNOWN = Long.MAX_VALUE;
+
+    @Override
+    public String toString() {
+        if (to == UNKNOWN) {
+            return "any records from offset " + from + " onward: " + reason;
+        }
+        return (to - from == 1 ? "offset " + from : "offsets " + from + " to " + (to - 1)) + ": " + reason;
+    }
+}

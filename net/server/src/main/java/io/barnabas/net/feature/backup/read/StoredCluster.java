@@ -1,0 +1,257 @@
+package io.barnabas.net.feature.backup.read;
+
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.log.tier.StoredPartition;
+import io.barnabas.metadata.rules.image.TopicNames;
+import io.barnabas.net.broker.objectstore.StorageLayout;
+import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.feature.backup.BackupDirectory;
+import io.barnabas.net.feature.backup.MetadataBackup;
+import io.barnabas.net.feature.backup.rules.BackupChoice;
+import io.barnabas.net.feature.backup.rules.BackupEntry;
+import io.barnabas.net.feature.backup.rules.BackupName;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.config.TopicConfig;
+
+/** One cluster's directory in a store: its metadata backups and its topics. */
+public final class StoredCluster {
+
+    private static final Pattern PARTITION = Pattern.compile("\\d{1,6}/");
+
+    private final String id;
+    private final String clusterId;
+    private final Instant created;
+    private final boolean hasMarker;
+    private final ObjectStore objects;
+    private final BackupDirectory backups;
+    /** The backups that topics were taken from, so that several topics share one. */
+    private final Map<BackupName, MetadataBackup> taken = new HashMap<>();
+
+    StoredCluster(String id, String clusterId, Instant created, boolean hasMarker, ObjectStore objects)
+            throws IOException {
+        this.id = id;
+        this.clusterId = clusterId;
+        this.created = created;
+        this.hasMarker = hasMarker;
+        this.objects = objects;
+        this.backups = new BackupDirectory(objects);
+    }
+
+    /** The storage id, which is the name of the directory. */
+    public String id() {
+        return id;
+    }
+
+    public String clusterId() {
+        return clusterId;
+    }
+
+    public Instant created() {
+        return created;
+    }
+
+    /** Whether the directory has its {@code cluster.json}; without it the cluster id and the time of creation are not known. */
+    public boolean hasMarker() {
+        return hasMarker;
+    }
+
+    boolean hasObjects() throws IOException {
+        if (!backups().isEmpty()) {
+            return true;
+        }
+        for (String topic : topicNames()) {
+            if (!directoriesOf(topic).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The metadata backups, oldest first. */
+    public List<BackupName> backups() {
+        return backups.names();
+    }
+
+    /** Returns the newest intact backup at or before a time. */
+    public Optional<MetadataBackup> backupAt(long timeMs, Consumer<String> skipped) throws IOException {
+        return backups.firstIntact(BackupChoice.upTo(backups.names(), timeMs), skipped);
+    }
+
+    /** Returns an uploaded topic as the newest intact backup at or before a time describes it, whether it has objects or not. */
+    public Optional<BackupEntry.Topic> describedAt(String topic, long timeMs) throws IOException {
+        List<BackupName> order = BackupChoice.upTo(backups.names(), timeMs);
+        Optional<MetadataBackup> backup = !order.isEmpty() && taken.containsKey(order.getFirst())
+                ? Optional.of(taken.get(order.getFirst()))
+                : backups.firstIntact(order, _ -> {});
+        backup.ifPresent(intact -> taken.put(intact.name(), intact));
+        return backup.stream()
+                .flatMap(intact -> intact.all(BackupEntry.Topic.class).stream())
+                .filter(entry ->
+                        entry.name().equals(topic) && !entry.directory().isEmpty())
+                .findFirst();
+    }
+
+    /** Returns the names of the topics that have objects, deleted ones too. */
+    public List<String> topicNames() throws IOException {
+        return subdirectories(StorageLayout.TOPICS).stream()
+                .map(name -> name.substring(0, name.length() - 1))
+                .toList();
+    }
+
+    /** Returns the directories of all topics that have had a name. */
+    public List<String> directoriesOf(String topic) throws IOException {
+        return directoriesOf(topic, Set.of());
+    }
+
+    /** Returns the directories of all topics that have had a name, except some. For any thread. */
+    public List<String> directoriesOf(String topic, Set<String> except) throws IOException {
+        String parent = StorageLayout.TOPICS + topic + "/";
+        List<String> directories = new ArrayList<>();
+        for (String name : TopicNames.validationError(topic).isPresent() ? List.<String>of() : subdirectories(parent)) {
+            if (!except.contains(parent + name) && hasObjects(parent + name)) {
+                directories.add(parent + name);
+            }
+        }
+        return directories;
+    }
+
+    /** Some servers go on listing directories whose objects were purged. */
+    private boolean hasObjects(String directory) throws IOException {
+        for (String partition : subdirectories(directory)) {
+            if (!objects.list(directory + partition).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<String> subdirectories(String directory) throws IOException {
+        return objects.list(directory).stream()
+                .map(ObjectStore.Listed::name)
+                .filter(name -> name.endsWith("/"))
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Returns the topic, of those with some directories, that existed at a time or last before it.
+     *
+     * @param directories at least one, of {@link #directoriesOf}
+     * @param isLastResort whether a topic is taken only when there is no other
+     */
+    public StoredTopic topic(
+            List<String> directories, long timeMs, Predicate<BackupEntry.Topic> isLastResort, Consumer<String> skipped)
+            throws IOException {
+        Set<String> left = new TreeSet<>(directories);
+        Optional<StoredTopic> lastResort = Optional.empty();
+        boolean hasEnded = false;
+        for (List<BackupName> run : BackupChoice.runs(backups.names(), timeMs)) {
+            if (left.isEmpty()) {
+                break;
+            }
+            Optional<MetadataBackup> backup = taken.containsKey(run.getFirst())
+                    ? Optional.of(taken.get(run.getFirst()))
+                    : backups.firstIntact(run, skipped);
+            boolean isLackedLater = hasEnded && run.getFirst().timeMs() <= timeMs;
+            hasEnded |= backup.isPresent();
+            Optional<StoredTopic> found = backup.stream()
+                    .flatMap(one -> one.all(BackupEntry.Topic.class).stream())
+                    .filter(topic -> left.contains(topic.directory()))
+                    .findFirst()
+                    .map(topic -> new StoredTopic(topic, backup, isLackedLater));
+            if (found.isPresent() && !isLastResort.test(found.get().entry())) {
+                taken.put(backup.get().name(), backup.get());
+                return found.get();
+            }
+            found.ifPresent(topic -> left.remove(topic.entry().directory()));
+            lastResort = lastResort.isPresent() ? lastResort : found;
+        }
+        return left.isEmpty() ? lastResort.orElseThrow() : undescribed(left);
+    }
+
+    /** Returns the topic that was written last, of some that no backup describes. */
+    private StoredTopic undescribed(Set<String> directories) throws IOException {
+        TreeMap<Long, String> byTime = new TreeMap<>();
+        for (String directory : directories) {
+            byTime.put(writtenMs(directory), directory);
+        }
+        String directory = byTime.lastEntry().getValue();
+        String[] path = directory.split("/", -1);
+        // Its own retention is not known.
+        Map<String, String> settings = path[1].equals(TopicNames.SCHEMAS)
+                ? Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT)
+                : Map.of(TopicConfigs.REMOTE_STORAGE_ENABLE.name(), "true", TopicConfig.RETENTION_MS_CONFIG, "-1");
+        return new StoredTopic(
+                new BackupEntry.Topic(
+                        path[2], path[1], Math.max(1, partitionsIn(directory)), -1, settings, directory, Map.of()),
+                Optional.empty());
+    }
+
+    /** Returns when a topic was last uploaded to; 0 when that is not known. */
+    public long writtenMs(String directory) {
+        try {
+            long writtenMs = 0;
+            for (int partition = partitionsIn(directory) - 1; partition >= 0; partition--) {
+                writtenMs = Math.max(
+                        writtenMs,
+                        StoredPartition.of(objects, directory, partition)
+                                .manifest()
+                                .map(current -> current.manifest().stamp().writtenMs())
+                                .orElse(0L));
+            }
+            return writtenMs;
+        } catch (IOException damaged) {
+            return 0;
+        }
+    }
+
+    /** Whether the last upload to a topic's directory says that the topic was deleted. */
+    public boolean isDeleted(String directory) {
+        try {
+            return StoredPartition.of(objects, directory, 0)
+                    .manifest()
+                    .filter(current -> current.manifest().stamp().isFinal())
+                    .isPresent();
+        } catch (IOException damaged) {
+            return false;
+        }
+    }
+
+    /** Returns the number of partitions that a topic's directory shows. */
+    public int partitionsIn(String directory) throws IOException {
+        return subdirectories(directory).stream()
+                .filter(PARTITION.asMatchPredicate())
+                .mapToInt(name -> Integer.parseInt(name.substring(0, name.length() - 1)) + 1)
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * Examines a partition of an uploaded topic. For any thread.
+     *
+     * @param untilMs the time at which it is cut
+     */
+    public PartitionBackup partition(StoredTopic topic, int partition, OptionalLong untilMs) throws IOException {
+        boolean isEarlier = topic.backup()
+                .filter(backup -> backup.name().timeMs() <= untilMs.orElse(Long.MAX_VALUE))
+                .isPresent();
+        return new PartitionBackup(
+                StoredPartition.of(objects, topic.entry().directory(), partition),
+                untilMs,
+                isEarlier ? topic.entry().highWatermarks().getOrDefault(partition, 0L) : 0,
+                topic.hasEnded());
+    }
+}

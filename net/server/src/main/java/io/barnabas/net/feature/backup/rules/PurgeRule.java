@@ -1,0 +1,50 @@
+package io.barnabas.net.feature.backup.rules;
+
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.RemovedRecords;
+import io.barnabas.metadata.rules.image.StorageGenerations;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import java.util.Collection;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Decides whether the records in a directory that no topic uses were given up on purpose. Only then is it ever purged. */
+public final class PurgeRule {
+
+    private PurgeRule() {}
+
+    /** A topic's directory in the bucket. */
+    public record Directory(String topic, UUID topicId, long generation) {
+
+        /** @param path {@code topics/NAME/TOPIC_ID.GENERATION/} */
+        public static Directory parse(String path) {
+            String[] names = path.split("/", -1);
+            String[] id = names[2].split("\\.", -1);
+            return new Directory(names[1], UUID.fromString(id[0]), Long.parseLong(id[1]));
+        }
+    }
+
+    /** Whether the topic was deleted, was replaced by a reversal and mirrored back, or had its tiering disabled. */
+    public static boolean isGivenUp(MetadataImage image, Directory directory) {
+        return image.topic(directory.topicId())
+                .map(topic -> StorageGenerations.hasGivenUp(topic.configs(), directory.generation()))
+                .orElseGet(() -> image.deletedTopics().contains(directory.topicId()));
+    }
+
+    /**
+     * Whether a missing topic counts as deleted in a cluster that does not record deletions yet.
+     *
+     * @param unused the other unused directories, among which may be that of the topic's replacement
+     */
+    public static boolean isPresumedDeleted(MetadataImage image, Directory directory, Collection<Directory> unused) {
+        return !image.has(FeatureLevels.Feature.DELETED_TOPICS)
+                && image.topic(directory.topicId()).isEmpty()
+                && Stream.concat(
+                                image.topic(directory.topic()).map(TopicInfo::id).stream(),
+                                unused.stream()
+                                        .filter(other -> other.topic().equals(directory.topic()))
+                                        .map(Directory::topicId))
+                        .noneMatch(id -> RemovedRecords.isReplacedBy(directory.topicId(), id));
+    }
+}

@@ -1,0 +1,65 @@
+package io.barnabas.net.feature.balance;
+
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.http.Page;
+import io.barnabas.net.broker.http.PageRequest;
+import io.barnabas.net.broker.http.Questions;
+import io.barnabas.net.broker.http.RefusedException;
+import io.barnabas.net.broker.http.Reply;
+import io.barnabas.net.feature.balance.rules.BalanceRequest;
+import io.barnabas.net.feature.balance.rules.BalanceRequest.Action;
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+/** Shows the balancer's report, with {@code plan=1} for all goals, and takes orders for it by {@code POST}. */
+public final class BalancePage implements Page {
+
+    public static final String PATH = "/api/v1/balance";
+
+    private final Broker broker;
+    private final Questions questions;
+
+    public BalancePage(Broker broker) {
+        this.broker = broker;
+        this.questions = new Questions(broker);
+    }
+
+    @Override
+    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
+        if (!visit.path().equals(PATH)) {
+            throw new RefusedException(404, "there is nothing at " + visit.path());
+        }
+        BalanceRequest request = request(visit);
+        NodeInfo self = broker.quorum()
+                .image()
+                .node(broker.nodeId())
+                .orElseThrow(() -> new RefusedException(503, "this node is not registered"));
+        BalanceAnswer answer = BalanceMessages.answerIn(
+                        questions.ask(visit, self, BalanceMessages.VERSION, BalanceMessages.request(request)))
+                .orElseThrow(() -> new RefusedException(
+                        403,
+                        visit.principal() + " may not " + (request.action().isOrder() ? "alter" : "describe")
+                                + " the cluster"));
+        if (answer.report() == null) {
+            throw new RefusedException(answer.retriable() ? 503 : 409, String.valueOf(answer.error()));
+        }
+        return Reply.json(ReportJson.write(answer.report()));
+    }
+
+    private static BalanceRequest request(PageRequest visit) throws RefusedException {
+        if (visit.method().equals(HttpMethod.GET)) {
+            return BalanceRequest.of(visit.number("plan", 0, 0, 1) == 1 ? Action.PLAN : Action.STATUS);
+        }
+        if (!visit.method().equals(HttpMethod.POST)) {
+            throw new RefusedException(405, "the balancer accepts only GET and POST");
+        }
+        try {
+            return BalanceMessages.parse(new String(visit.body(), StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException e) {
+            throw new RefusedException(400, String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,256 @@
+package io.barnabas.net.feature.balance;
+
+import io.barnabas.metadata.QuorumStatus;
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.BalanceState;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.metadata.rules.image.RecoveryState;
+import io.barnabas.net.Causes;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.balance.rules.BalanceReport;
+import io.barnabas.net.feature.balance.rules.BalanceRequest;
+import io.barnabas.net.feature.balance.rules.BalanceSettings;
+import io.barnabas.net.feature.balance.rules.NodeLoad;
+import io.barnabas.net.feature.balance.rules.NodeWatch;
+import io.barnabas.net.feature.balance.rules.Orders.RefusedOrderException;
+import io.barnabas.net.feature.balance.rules.Picture;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs on every node, where it measures traffic and watches the nodes. On the leader of the metadata quorum it also changes
+ * the voters, runs {@link Rounds}, and answers requests. All state belongs to its one thread, which may block.
+ */
+public final class Balancer implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Balancer.class);
+    private static final long TICK_MS = 250;
+
+    /** The pause between rounds while there is work, and the age up to which a report answers a question. */
+    private static final long BUSY_PAUSE_MS = 500;
+
+    /** The pause is at least this many times as long as a round takes, which is long with many partitions. */
+    private static final int PAUSE_FACTOR = 5;
+
+    private static final long LONGEST_BUSY_PAUSE_MS = 5_000;
+    private static final int SAMPLES_IN_WINDOW = 720;
+    private static final int MOST_WAITING_REQUESTS = 32;
+
+    private final Broker broker;
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("balancer").factory());
+    private final Semaphore waitingRequests = new Semaphore(MOST_WAITING_REQUESTS);
+    private final NodeWatch nodeWatch = new NodeWatch(0);
+    private final Voters voters;
+    private final Rounds rounds;
+
+    /** The time during which this node has known a leader of the quorum. Without one, no node could have come back. */
+    private long quorumClockMs;
+
+    private long tickedMs = clockMs();
+    private long sampledMs = tickedMs;
+    private long roundEndedMs = tickedMs;
+    private long busyPauseMs = BUSY_PAUSE_MS;
+
+    /** The term in which this node has caught up as the leader. */
+    private long ledTerm = -1;
+
+    private BalanceState stateAfterRound = BalanceState.NONE;
+    private volatile @Nullable BalanceReport report;
+
+    /** Creates a balancer that does nothing by itself until it is started. */
+    public Balancer(Broker broker) {
+        this.broker = broker;
+        this.voters = new Voters(broker.quorum());
+        this.rounds = new Rounds(broker, this::picture);
+    }
+
+    public void start() {
+        thread.scheduleWithFixedDelay(this::tickOrLog, 0, TICK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private static long clockMs() {
+        return System.nanoTime() / 1_000_000;
+    }
+
+    /** The report of the last round; empty on a node that does not lead the quorum, and when no round was needed yet. */
+    public Optional<BalanceReport> lastReport() {
+        return Optional.ofNullable(report);
+    }
+
+    private Picture picture(Map<Integer, NodeLoad> loads) {
+        MetadataImage image = broker.quorum().image();
+        nodeWatch.look(image, quorumClockMs);
+        return new Picture(
+                image,
+                SettingsInForce.of(broker),
+                image.balance().isRequested(),
+                broker.nowMs(),
+                loads,
+                nodeWatch.awayMs(quorumClockMs),
+                nodeWatch.stableMs(quorumClockMs));
+    }
+
+    private void tickOrLog() {
+        try {
+            tick();
+        } catch (ExecutionException e) {
+            LOG.info("the balancer is waiting for the metadata quorum: {}", Causes.message(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            if (!thread.isShutdown()) {
+                LOG.error("a balancer round failed; the next round starts from scratch", e);
+            }
+        }
+    }
+
+    private void tick() throws ExecutionException, InterruptedException {
+        long now = clockMs();
+        boolean mayChangeVoters = voters.isIdle();
+        QuorumStatus status = broker.quorum().status();
+        quorumClockMs += status.leader() >= 0 ? now - tickedMs : 0;
+        tickedMs = now;
+        Picture picture = picture(Map.of());
+        long windowMs = picture.settings().trafficWindowMs();
+        if (now - sampledMs > windowMs / SAMPLES_IN_WINDOW) {
+            broker.traffic().partitions().sample(now - sampledMs, windowMs);
+            sampledMs = now;
+        }
+        if (status.leader() != broker.nodeId()) {
+            report = null;
+        } else if (picture.image().has(FeatureLevels.Feature.BALANCING) && !isRecovering()) {
+            if (ledTerm != status.term()) {
+                catchUp(status);
+                return;
+            }
+            if (mayChangeVoters) {
+                voters.look(picture, Rounds.votersOf(status));
+            }
+            if (isRoundDue(picture, now)) {
+                round();
+            }
+        }
+    }
+
+    /** Until a recovery of the quorum has finished, the metadata may be older than the replicas on the disks. */
+    private boolean isRecovering() {
+        return RecoveryState.of(broker.quorum().image()).isUnfinished();
+    }
+
+    /** Applies all that earlier leaders have decided, so that no decision is made on an old image. */
+    private void catchUp(QuorumStatus status) throws ExecutionException, InterruptedException {
+        rounds.propose(MetadataCommand.NOTHING);
+        ledTerm = status.term();
+    }
+
+    private boolean isRoundDue(Picture picture, long now) {
+        MetadataImage image = picture.image();
+        BalanceState state = image.balance();
+        BalanceReport last = report;
+        boolean hasWork = state.run().isPresent()
+                || !state.replicationFactors().isEmpty()
+                || !state.moves().equals(stateAfterRound.moves())
+                || last != null && last.moving().count() > 0
+                || image.nodes().keySet().stream().anyMatch(node -> NodeOverrides.isDecommissioned(image, node));
+        if (hasWork) {
+            return now - roundEndedMs >= busyPauseMs;
+        }
+        boolean isIdle = picture.settings().mode() == BalanceSettings.Mode.OFF
+                && state.moves().isEmpty()
+                && state.assignedTopics().isEmpty();
+        if (isIdle) {
+            report = null;
+            return false;
+        }
+        // A round that came just before the nodes counted as settled is repeated as soon as they do.
+        long settledForMs = picture.stableMs() - picture.settings().intervalMs();
+        long sinceMs = now - roundEndedMs;
+        return sinceMs >= Math.max(busyPauseMs, picture.settings().intervalMs())
+                || sinceMs >= busyPauseMs && settledForMs >= 0 && settledForMs < sinceMs;
+    }
+
+    private BalanceReport round() throws ExecutionException, InterruptedException {
+        long begun = clockMs();
+        try {
+            BalanceReport made = rounds.run();
+            stateAfterRound = broker.quorum().image().balance();
+            report = made;
+            return made;
+        } finally {
+            roundEndedMs = clockMs();
+            busyPauseMs = Math.clamp(PAUSE_FACTOR * (roundEndedMs - begun), BUSY_PAUSE_MS, LONGEST_BUSY_PAUSE_MS);
+        }
+    }
+
+    /** Answers a request on the quorum's leader; never fails. The caller has checked the permissions. */
+    CompletableFuture<BalanceAnswer> answer(BalanceRequest request) {
+        if (!waitingRequests.tryAcquire()) {
+            return CompletableFuture.completedFuture(
+                    BalanceAnswer.unavailable("too many requests are waiting for the balancer"));
+        }
+        try {
+            return CompletableFuture.supplyAsync(() -> answerNow(request), thread)
+                    .whenComplete((_, _) -> waitingRequests.release());
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.completedFuture(BalanceAnswer.unavailable("the node is stopping"));
+        }
+    }
+
+    private BalanceAnswer answerNow(BalanceRequest request) {
+        try {
+            QuorumStatus status = broker.quorum().status();
+            if (status.leader() != broker.nodeId()) {
+                return BalanceAnswer.unavailable("node " + broker.nodeId() + " no longer leads the metadata quorum");
+            }
+            if (ledTerm != status.term()) {
+                catchUp(status);
+            }
+            if (isRecovering()) {
+                return BalanceAnswer.refused("'barnabas quorum recover' has not finished");
+            }
+            return BalanceAnswer.of(carryOut(request));
+        } catch (RefusedOrderException e) {
+            return BalanceAnswer.refused(Causes.message(e));
+        } catch (ExecutionException e) {
+            return BalanceAnswer.unavailable(Causes.message(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return BalanceAnswer.unavailable("the node is stopping");
+        } catch (RuntimeException e) {
+            LOG.error("the balancer failed to answer {}", request, e);
+            return BalanceAnswer.refused("the balancer failed; see the log of node " + broker.nodeId());
+        }
+    }
+
+    private BalanceReport carryOut(BalanceRequest request)
+            throws RefusedOrderException, ExecutionException, InterruptedException {
+        if (request.action() == BalanceRequest.Action.PLAN) {
+            return rounds.plan();
+        }
+        if (request.action().isOrder()) {
+            // No later question may be answered from the time before the order.
+            report = null;
+            return rounds.order(request);
+        }
+        BalanceReport last = report;
+        return last != null && clockMs() - roundEndedMs < busyPauseMs ? last : round();
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

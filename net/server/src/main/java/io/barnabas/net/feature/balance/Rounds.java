@@ -1,0 +1,214 @@
+package io.barnabas.net.feature.balance;
+
+import io.barnabas.metadata.MetadataUnavailableException;
+import io.barnabas.metadata.QuorumStatus;
+import io.barnabas.metadata.rules.CommandResult;
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.Move;
+import io.barnabas.metadata.rules.image.PartitionIds;
+import io.barnabas.net.Causes;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.balance.rules.BalanceReport;
+import io.barnabas.net.feature.balance.rules.BalanceRequest;
+import io.barnabas.net.feature.balance.rules.Conclusions;
+import io.barnabas.net.feature.balance.rules.IncomingDisks;
+import io.barnabas.net.feature.balance.rules.MoveBudget;
+import io.barnabas.net.feature.balance.rules.MoveWatch;
+import io.barnabas.net.feature.balance.rules.NodeLoad;
+import io.barnabas.net.feature.balance.rules.Orders;
+import io.barnabas.net.feature.balance.rules.Orders.RefusedOrderException;
+import io.barnabas.net.feature.balance.rules.Picture;
+import io.barnabas.net.feature.balance.rules.Plan;
+import io.barnabas.net.feature.balance.rules.Planner;
+import io.barnabas.net.feature.balance.rules.Reporter;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDir;
+import org.apache.kafka.common.message.AlterReplicaLogDirsRequestData.AlterReplicaLogDirTopic;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The work of the balancer on the quorum's leader. A round keeps nothing for the next: it plans anew from the metadata and
+ * the loads, which is why another leader can take over at any time. All methods block, and are for one thread.
+ */
+final class Rounds {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
+    private static final int LISTED_IN_STATUS = 100;
+    private static final int LISTED_IN_PLAN = 20_000;
+    private static final short ALTER_LOG_DIRS_VERSION = 2;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final Broker broker;
+    private final Function<Map<Integer, NodeLoad>, Picture> pictures;
+    private final MoveWatch moveWatch = new MoveWatch();
+    /** The goals that were blocked in the last round, which is logged only when it begins. */
+    private Set<Move.Reason> blocked = Set.of();
+
+    /** @param pictures makes the picture of this moment with given loads */
+    Rounds(Broker broker, Function<Map<Integer, NodeLoad>, Picture> pictures) {
+        this.broker = broker;
+        this.pictures = pictures;
+    }
+
+    static Set<Integer> votersOf(QuorumStatus status) {
+        return status.voters().stream().map(QuorumStatus.Member::nodeId).collect(Collectors.toSet());
+    }
+
+    /** Fails if the voters are unknown, since a node that is reported without a vote may be switched off. */
+    private Set<Integer> voters() throws ExecutionException {
+        Set<Integer> voters = votersOf(broker.quorum().status());
+        if (voters.isEmpty()) {
+            throw new ExecutionException(
+                    new MetadataUnavailableException("the voters of the metadata quorum are unknown", null));
+        }
+        return voters;
+    }
+
+    private Picture survey() {
+        return pictures.apply(Loads.collect(broker, broker.quorum().image()));
+    }
+
+    /** Notes the moves that have ended, begins those that the budget allows, and returns the state after that. */
+    BalanceReport run() throws ExecutionException, InterruptedException {
+        Picture picture = survey();
+        if (!picture.image().has(FeatureLevels.Feature.BALANCING)) {
+            return Reporter.report(picture, Planner.plan(picture), voters(), LISTED_IN_STATUS);
+        }
+        Optional<MetadataCommand.EndMoves> ends = moveWatch.look(picture);
+        if (ends.isPresent()) {
+            propose(ends.get());
+            // The figures of the disks have to be newer than the end of each move that no longer counts as incoming.
+            picture = survey();
+        }
+        Plan plan = Planner.plan(picture);
+        logBlocks(plan);
+        List<Plan.Step> begun = MoveBudget.select(picture, plan);
+        if (!begun.isEmpty()) {
+            begin(picture, begun, plan);
+        }
+        for (MetadataCommand conclusion : Conclusions.of(picture, plan, voters())) {
+            LOG.info("{}", conclusion);
+            propose(conclusion);
+        }
+        Picture after = pictures.apply(picture.loads());
+        boolean hasOtherNodes =
+                !after.image().nodes().keySet().equals(picture.image().nodes().keySet());
+        Plan rest = hasOtherNodes ? Planner.plan(after) : plan.withoutBegun(after);
+        return Reporter.report(after, rest, voters(), LISTED_IN_STATUS);
+    }
+
+    private void logBlocks(Plan plan) {
+        Set<Move.Reason> now = new HashSet<>();
+        for (Plan.Obstacle obstacle : plan.obstacles()) {
+            if (obstacle.kind() == Plan.Obstacle.Kind.BLOCKED) {
+                now.add(obstacle.goal());
+                if (!blocked.contains(obstacle.goal())) {
+                    LOG.warn("{}", obstacle.text());
+                }
+            }
+        }
+        blocked = now;
+    }
+
+    private void begin(Picture picture, List<Plan.Step> steps, Plan plan)
+            throws ExecutionException, InterruptedException {
+        LOG.info(
+                "starting {} of {} ({} to copy in total): {}",
+                steps.size(),
+                Words.count(plan.steps().size(), "planned move"),
+                Words.size(plan.bytes()),
+                Words.some(steps.stream().map(step -> describe(step.move())).toList()));
+        List<Move> moves = steps.stream().map(Plan.Step::move).toList();
+        for (Map.Entry<Move.Directory, List<Move>> disk :
+                IncomingDisks.choose(picture, moves).entrySet()) {
+            place(picture.image(), disk.getValue(), disk.getKey());
+        }
+        propose(new MetadataCommand.StartMoves(
+                steps.stream().map(Plan.Step::planned).toList()));
+        MetadataImage image = broker.quorum().image();
+        for (Move move : moves) {
+            if (move.disk().isPresent() && move.equals(image.balance().moves().get(move.partitionId()))) {
+                place(image, List.of(move), move.disk().get());
+            }
+        }
+    }
+
+    private static String describe(Move move) {
+        return move.topic() + ":" + PartitionIds.partition(move.partitionId()) + " "
+                + move.disk()
+                        .map(disk -> "to " + disk.path() + " on node " + disk.node())
+                        .orElse(move.from() + " to " + move.to())
+                + " (" + move.reason() + ")";
+    }
+
+    /**
+     * Has a node put the replicas of moves into a directory: it copies those that it has, and creates the others there when they
+     * come. If it does not, a later round finds no copy or no room, and gives the move up.
+     */
+    private void place(MetadataImage image, List<Move> moves, Move.Directory target) throws InterruptedException {
+        AlterReplicaLogDir directory = new AlterReplicaLogDir().setPath(target.path());
+        moves.stream()
+                .collect(Collectors.groupingBy(
+                        Move::topic,
+                        Collectors.mapping(move -> PartitionIds.partition(move.partitionId()), Collectors.toList())))
+                .forEach((topic, partitions) -> directory
+                        .topics()
+                        .add(new AlterReplicaLogDirTopic().setName(topic).setPartitions(partitions)));
+        AlterReplicaLogDirsRequestData request = new AlterReplicaLogDirsRequestData();
+        request.dirs().add(directory);
+        try {
+            broker.peers()
+                    .ask(image.node(target.node()).orElseThrow(), ALTER_LOG_DIRS_VERSION, request, TIMEOUT)
+                    .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .get();
+        } catch (ExecutionException e) {
+            LOG.info("cannot place replicas in {} on node {}: {}", target.path(), target.node(), Causes.message(e));
+        }
+    }
+
+    /** Returns what would move if an operator asked for all goals now. */
+    BalanceReport plan() throws ExecutionException {
+        Picture present = survey();
+        Picture asked = present.with(present.image(), true);
+        return Reporter.report(asked, Planner.plan(asked), voters(), LISTED_IN_PLAN);
+    }
+
+    /** Checks an order, records it unless it is a dry run, and returns the plan for it. */
+    BalanceReport order(BalanceRequest request) throws RefusedOrderException, ExecutionException, InterruptedException {
+        Map<String, String> defaults = broker.nodeSettings().inForce();
+        Set<Integer> voters = voters();
+        Orders.Accepted accepted = new Orders(
+                        survey(),
+                        voters,
+                        topic -> TopicConfigs.resolve(topic.configs(), defaults).minInsyncReplicas())
+                .check(request);
+        if (!request.dryRun()) {
+            LOG.info("{}", request);
+            for (MetadataCommand command : accepted.commands()) {
+                if (propose(command) instanceof CommandResult.Refused refused) {
+                    throw new RefusedOrderException(refused.message());
+                }
+            }
+        }
+        return Reporter.report(accepted.picture(), accepted.plan(), voters, LISTED_IN_PLAN);
+    }
+
+    CommandResult propose(MetadataCommand command) throws ExecutionException, InterruptedException {
+        return broker.quorum().propose(command).get();
+    }
+}

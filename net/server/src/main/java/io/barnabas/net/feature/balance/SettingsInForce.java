@@ -1,0 +1,36 @@
+package io.barnabas.net.feature.balance;
+
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.config.BalanceKeys;
+import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.net.feature.balance.rules.BalanceSettings;
+import io.barnabas.net.feature.balance.rules.BalanceSettings.Mode;
+import java.util.Locale;
+import java.util.Map;
+
+/** Reads the balancer's settings. */
+public final class SettingsInForce {
+
+    private SettingsInForce() {}
+
+    /** Returns the settings of this node. The mode is {@code off} until the cluster's feature level has the balancer. */
+    public static BalanceSettings of(Broker broker) {
+        Map<String, String> node = broker.nodeSettings().inForce();
+        Mode mode = BalanceKeys.MODE
+                .find(node)
+                .filter(_ -> broker.quorum().image().has(FeatureLevels.Feature.BALANCING))
+                .map(name -> Mode.valueOf(name.toUpperCase(Locale.ROOT)))
+                .orElse(Mode.OFF);
+        return new BalanceSettings(
+                mode,
+                NodeKeys.AUTO_LEADER_REBALANCE_ENABLE.in(node),
+                BalanceKeys.VOTERS.find(node),
+                BalanceKeys.INTERVAL_MS.in(node),
+                BalanceKeys.HEAL_AFTER_MS.in(node),
+                BalanceKeys.MANUAL_HOLD_MS.in(node),
+                BalanceKeys.TRAFFIC_WINDOW_MS.in(node),
+                BalanceKeys.DISK_MAX_PERCENT.in(node),
+                BalanceKeys.BUDGET_BYTES.in(node));
+    }
+}

@@ -1,0 +1,27 @@
+package io.barnabas.net.feature.console;
+
+import io.barnabas.net.broker.http.Page;
+import io.barnabas.net.broker.http.PageRequest;
+import io.barnabas.net.broker.http.RefusedException;
+import io.barnabas.net.broker.http.Reply;
+import io.barnabas.net.feature.console.manual.Manual;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Serves the manual of this version. */
+public final class ManualPage implements Page {
+
+    public static final String PATH = "/manual/";
+
+    @Override
+    public Reply answer(PageRequest visit) throws RefusedException, IOException {
+        String name = visit.path().equals(PATH) ? Manual.START : visit.path().substring(PATH.length());
+        Manual manual = new Manual();
+        Optional<String> moved = manual.redirect(name);
+        if (moved.isPresent()) {
+            return new Reply.Moved(moved.get());
+        }
+        byte[] file = manual.file(name).orElseThrow(() -> new RefusedException(404, "the manual has no page " + name));
+        return new Reply.Whole(200, AssetsPage.type(name), file);
+    }
+}

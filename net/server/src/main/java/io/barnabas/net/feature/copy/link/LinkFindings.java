@@ -1,0 +1,74 @@
+package io.barnabas.net.feature.copy.link;
+
+import io.barnabas.net.broker.health.rules.Finding;
+import io.barnabas.net.broker.health.rules.Finding.Kind;
+import io.barnabas.net.broker.health.rules.Severity;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+import io.barnabas.net.feature.copy.link.status.rules.LinkWords;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Reports links that do not keep this cluster current. These are warnings: the cluster itself works, and must pass its
+ * health checks above all when the source is down.
+ */
+public final class LinkFindings {
+
+    private LinkFindings() {}
+
+    /** Returns at most one finding for each link. */
+    public static List<Finding> of(List<LinkStatus> links) {
+        return links.stream().flatMap(LinkFindings::of).toList();
+    }
+
+    private static Stream<Finding> of(LinkStatus link) {
+        return switch (link.condition()) {
+            case CURRENT, ENDED -> Stream.empty();
+            case TROUBLED -> Stream.of(troubled(link));
+            case STOPPED -> Stream.of(stopped(link));
+            case BEHIND ->
+                Stream.of(Finding.of(
+                        Severity.WARNING,
+                        Kind.LINK_BEHIND,
+                        "Link " + link.name() + " is lagging: " + LinkWords.behind(link) + "; groups synced "
+                                + LinkWords.age(link.ageMs().get("groups")) + "; topics synced "
+                                + LinkWords.age(link.ageMs().get("topics")) + ".",
+                        details(link)));
+        };
+    }
+
+    private static Finding troubled(LinkStatus link) {
+        List<LinkStatus.Problem> problems = link.problems().stream()
+                .filter(problem -> !problem.kind().isNote())
+                .toList();
+        return new Finding(
+                Severity.WARNING,
+                Kind.LINK_PROBLEM,
+                "Link " + link.name() + " has " + Words.count(problems.size(), "problem") + " ("
+                        + LinkWords.behind(link) + "). " + LinkWords.text(problems.getFirst()),
+                details(link),
+                List.of(),
+                problems.stream()
+                        .flatMap(problem -> problem.partitions().stream())
+                        .toList());
+    }
+
+    private static Finding stopped(LinkStatus link) {
+        return link.state() == LinkStatus.State.PAUSED
+                ? Finding.of(
+                        Severity.WARNING,
+                        Kind.LINK_STOPPED,
+                        "Link " + link.name() + " is paused: " + LinkWords.behind(link) + ".",
+                        "Resume it with 'barnabas link resume " + link.name() + "'")
+                : Finding.of(
+                        Severity.WARNING,
+                        Kind.LINK_STOPPED,
+                        "Link " + link.name() + " is not mirroring.",
+                        details(link));
+    }
+
+    private static String details(LinkStatus link) {
+        return "See 'barnabas link status " + link.name() + "'";
+    }
+}

@@ -1,0 +1,63 @@
+package io.barnabas.net.feature.copy.link;
+
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.copy.link.failover.Failovers;
+import io.barnabas.net.feature.copy.link.fetch.LinkFetchers;
+import io.barnabas.net.feature.copy.link.reverse.Reverser;
+import io.barnabas.net.feature.copy.link.status.LinkCheckpoints;
+import io.barnabas.net.feature.copy.link.sync.Synchronizer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The parts of a node that work for links in the background. They exist from the cluster's first link on. */
+final class LinkParts implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LinkParts.class);
+
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final Reverser reverser;
+
+    private final Synchronizer synchronizer;
+    private final Failovers failovers;
+
+    /** Starts all parts. */
+    LinkParts(Broker broker) {
+        LOG.info("node {} is starting its link service", broker.nodeId());
+        reverser = keep(new Reverser(broker));
+        keep(LinkCheckpoints.start(broker));
+        synchronizer = keep(new Synchronizer(broker));
+        LinkFetchers fetchers = keep(new LinkFetchers(broker));
+        failovers = keep(new Failovers(broker, fetchers::stopped, synchronizer::synchronizeNow));
+    }
+
+    Synchronizer synchronizer() {
+        return synchronizer;
+    }
+
+    Failovers failovers() {
+        return failovers;
+    }
+
+    Reverser reverser() {
+        return reverser;
+    }
+
+    /** Has a part closed at the end, before those that were started earlier. */
+    <T extends AutoCloseable> T keep(T part) {
+        opened.push(part);
+        return part;
+    }
+
+    @Override
+    public void close() {
+        for (AutoCloseable part : opened) {
+            try {
+                part.close();
+            } catch (Exception e) {
+                LOG.warn("stopping {} failed", part.getClass().getSimpleName(), e);
+            }
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package io.barnabas.net.feature.copy.link.failover;
+
+import static java.util.Objects.requireNonNull;
+
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.RecordMemory;
+import io.barnabas.net.common.config.Origin;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.copy.compare.ClusterReader;
+import io.barnabas.net.feature.copy.compare.GroupPages;
+import io.barnabas.net.feature.copy.compare.RecordReader;
+import io.barnabas.net.feature.copy.compare.rules.Comparison;
+import io.barnabas.net.feature.copy.compare.rules.Description;
+import io.barnabas.net.feature.copy.compare.rules.Difference;
+import io.barnabas.net.feature.copy.compare.rules.Item;
+import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
+import io.barnabas.net.feature.copy.link.message.LinkException;
+import io.barnabas.net.feature.copy.mirror.CopiedTopics;
+import io.barnabas.net.feature.copy.mirror.FinalComparison;
+import io.barnabas.net.feature.copy.mirror.SourceGroups;
+import io.barnabas.net.feature.copy.mirror.rules.CopySettings;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Runs the {@link FinalComparison} for a drain, and copies the last group offsets on the way.
+ *
+ * @param synchronize copies all that is not records
+ */
+record DrainComparison(
+        SourceTopics source, ComparedStandby copy, RecordMemory memory, DrainSession session, Runnable synchronize) {
+
+    /**
+     * Returns notes for the report if the clusters are equal; empty when the source has taken more records meanwhile,
+     * or a group has become one of the {@link #heldGroups}.
+     *
+     * @param ends the offsets at which the partitions end in both clusters
+     * @throws LinkException when they differ
+     */
+    Optional<List<String>> run(Link link, List<TopicInfo> mirrors, Map<TopicPartition, Long> ends) {
+        ClusterReader reader = source.reader();
+        Map<String, FinalComparison.Topic> topics = topics(link, mirrors);
+        List<FinalComparison.Partition> partitions = new ArrayList<>();
+        reader.cluster()
+                .offsets(reader.admin(), ends.keySet(), OffsetSpec.earliest())
+                .forEach((id, start) -> partitions.add(
+                        new FinalComparison.Partition(id, start, requireNonNull(ends.get(id)), Optional.empty())));
+        Optional<Long> last = Optional.ofNullable(session.order().compareLast());
+        FinalComparison comparison = new FinalComparison(reader, copy, topics.keySet(), topics, partitions, last);
+        session.say(comparison.announcement());
+        session.step("the comparison of the records");
+        FinalComparison.Records records = comparison.addRecords(
+                (into, tallies, read) -> new SourceRecords(source, memory, tallies, read).describe(into),
+                this::progress);
+        session.show(null);
+
+        List<String> notes = new ArrayList<>();
+        notes.add(Words.count(records.count(), "record") + " compared and equal.");
+        if (!records.sampled().isEmpty()) {
+            notes.add("A sample of the keys was compared in these large compacted partitions: "
+                    + Words.some(records.sampled()) + ".");
+        }
+        comparison.addGroups(copyGroups(ends, notes));
+        // A late record holds back the offsets of all groups.
+        if (!heldGroups(ends).isEmpty() || !source.ends(ends.keySet(), Set.of()).equals(ends)) {
+            return Optional.empty();
+        }
+        comparison.addTopics(topics(link, mirrors), Map.of());
+        Comparison result = comparison
+                .result()
+                .expecting(
+                        one -> one.property().equals(Description.START) && one.isSmallerInResult(),
+                        "this cluster has not yet deleted the records between the two start offsets");
+        if (result.unexpected().stream().anyMatch(DrainComparison::isGrowth)) {
+            return Optional.empty();
+        }
+        result.differences().stream().filter(Difference::isExpected).forEach(one -> notes.add(one + "."));
+        if (!result.isEqual()) {
+            result.unexpected().forEach(one -> session.say("difference: " + one));
+            throw LinkException.refused("the comparison of this cluster with the source found "
+                    + Words.count(result.unexpected().size(), "difference"));
+        }
+        return Optional.of(notes);
+    }
+
+    /** Returns the groups that are behind the source's, and that the link cannot move because they have members here. */
+    List<String> heldGroups(Map<TopicPartition, Long> ends) {
+        List<String> held = new ArrayList<>();
+        readPages(
+                sourceGroups().stream().filter(copy::isInUse).toList(),
+                ends,
+                page -> differences(page).stream()
+                        .filter(one -> !one.isGreaterInResult())
+                        .forEach(one -> held.add(one.item().name())));
+        return held.stream().distinct().sorted().toList();
+    }
+
+    private List<Difference> differences(Map<Item, Map<TopicPartition, OffsetAndMetadata>> groups) {
+        Description original = new Description();
+        groups.forEach((group, positions) ->
+                positions.forEach((id, position) -> original.position(group, id, position.offset())));
+        Description here = new Description();
+        copy.positions(here, groups.keySet());
+        return Comparison.of(original, here).differences();
+    }
+
+    private static boolean isGrowth(Difference one) {
+        return one.isSmallerInResult()
+                && (one.property().equals(Description.END) || one.property().equals(Description.PARTITIONS));
+    }
+
+    private RecordReader.Listener progress(long totalOffsets) {
+        AtomicLong readOffsets = new AtomicLong();
+        AtomicLong readBytes = new AtomicLong();
+        return (offsets, bytes) -> {
+            session.check();
+            session.show(new DrainProgress.Measure(
+                    "Comparing both clusters",
+                    readOffsets.addAndGet(offsets),
+                    totalOffsets,
+                    readBytes.addAndGet(bytes)));
+        };
+    }
+
+    /** Has the offsets of groups copied, and returns those that stood still meanwhile and yet differ here. */
+    private Map<Item, Map<TopicPartition, OffsetAndMetadata>> copyGroups(
+            Map<TopicPartition, Long> ends, List<String> notes) {
+        // If two hashes collide, a running group is compared too, which at worst fails this attempt.
+        Map<Item, Long> before = new HashMap<>();
+        readPages(sourceGroups(), ends, page -> page.forEach((group, positions) -> before.put(group, hash(positions))));
+        synchronize.run();
+        SortedSet<String> running = new TreeSet<>();
+        Map<Item, Map<TopicPartition, OffsetAndMetadata>> differing = new HashMap<>();
+        readPages(sourceGroups(), ends, page -> {
+            page.forEach((group, positions) -> {
+                if (!Objects.equals(before.get(group), hash(positions))) {
+                    running.add(group.name());
+                }
+            });
+            page.keySet().removeIf(group -> running.contains(group.name()));
+            differences(page).forEach(one -> differing.put(one.item(), requireNonNull(page.get(one.item()))));
+        });
+        if (!running.isEmpty()) {
+            notes.add("These groups still commit offsets at the source; after they move, they will"
+                    + " reprocess the records that they consume there from now on: " + Words.some(List.copyOf(running))
+                    + ".");
+        }
+        return differing;
+    }
+
+    private static long hash(Map<TopicPartition, OffsetAndMetadata> positions) {
+        return positions.entrySet().stream()
+                .mapToLong(one -> new SplittableRandom(((long) one.getKey().hashCode() << 32)
+                                + one.getValue().offset())
+                        .nextLong())
+                .sum();
+    }
+
+    private List<Item> sourceGroups() {
+        ClusterReader reader = source.reader();
+        return SourceGroups.withPositions(
+                reader.cluster().get(reader.admin().listGroups().all()));
+    }
+
+    /** Reads the source's offsets on the mirror partitions. A link copies none beyond the end of its partition. */
+    private void readPages(
+            List<Item> groups,
+            Map<TopicPartition, Long> ends,
+            Consumer<Map<Item, Map<TopicPartition, OffsetAndMetadata>>> action) {
+        for (GroupPages pages = new GroupPages(groups, source.reader()::committed); pages.hasNext(); ) {
+            session.check();
+            Map<Item, Map<TopicPartition, OffsetAndMetadata>> page = new HashMap<>();
+            pages.next()
+                    .forEach((group, positions) -> positions.forEach((id, position) -> {
+                        Long end = ends.get(id);
+                        if (end != null) {
+                            page.computeIfAbsent(group, _ -> new HashMap<>())
+                                    .put(id, new OffsetAndMetadata(Math.min(position.offset(), end)));
+                        }
+                    }));
+            action.accept(page);
+        }
+    }
+
+    private Map<String, FinalComparison.Topic> topics(Link link, List<TopicInfo> mirrors) {
+        List<String> names = mirrors.stream().map(TopicInfo::name).toList();
+        Map<String, TopicDescription> originals = source.describe(names);
+        Map<String, Config> settings = source.reader().settings(names);
+        String clusterId = link.source().clusterId();
+        Map<String, FinalComparison.Topic> topics = new HashMap<>();
+        for (TopicInfo mirror : mirrors) {
+            TopicDescription original = requireNonNull(originals.get(mirror.name()));
+            String remembered = link.mirror(mirror.id()).orElseThrow().sourceTopicId();
+            topics.put(
+                    mirror.name(),
+                    new FinalComparison.Topic(
+                            original.partitions().size(),
+                            Origin.of(clusterId, original.topicId()),
+                            new Origin(clusterId, Optional.of(remembered).filter(id -> !id.isEmpty())),
+                            CopySettings.of(
+                                    CopiedTopics.values(requireNonNull(settings.get(mirror.name()))),
+                                    copy.settings(mirror.name()),
+                                    mirror.partitions().getFirst().wanted().size())));
+        }
+        return topics;
+    }
+}

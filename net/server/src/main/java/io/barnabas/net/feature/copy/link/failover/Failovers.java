@@ -1,0 +1,56 @@
+package io.barnabas.net.feature.copy.link.failover;
+
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.copy.link.failover.rules.DrainOrder;
+import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
+import io.barnabas.net.feature.copy.link.failover.rules.FailoverOrder;
+import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
+import io.barnabas.net.feature.copy.link.report.SyncReport;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** Answers a node's requests about failovers. Its methods block. */
+public final class Failovers implements AutoCloseable {
+
+    private final MirrorLeaders leaders;
+    private final Failover failover;
+    private final Drains drains;
+
+    /**
+     * Starts to look for drains that were interrupted.
+     *
+     * @param fetchersStopped completes when this node appends nothing more for the paused link of that name
+     * @param synchronizer copies all but the records of the link of that name, in a round that begins after the call
+     */
+    public Failovers(
+            Broker broker,
+            Function<String, CompletableFuture<Void>> fetchersStopped,
+            Function<String, CompletableFuture<SyncReport>> synchronizer) {
+        this.leaders = new MirrorLeaders(broker, fetchersStopped);
+        this.failover = new Failover(broker, leaders);
+        this.drains = new Drains(broker, failover, synchronizer);
+        drains.start();
+    }
+
+    public FailoverReport failOver(String link, FailoverOrder order) {
+        return failover.run(link, order);
+    }
+
+    public DrainProgress drain(String link, DrainOrder order) {
+        return drains.begin(link, order);
+    }
+
+    public DrainProgress.Lookup drainProgress(String link, UUID id) {
+        return new DrainProgress.Lookup(drains.progress(link, id).orElse(null));
+    }
+
+    public MirrorLeaders.Answer ledPartitions(String link, MirrorLeaders.Question question) {
+        return leaders.answer(link, question);
+    }
+
+    @Override
+    public void close() {
+        drains.close();
+    }
+}

@@ -1,0 +1,160 @@
+package io.barnabas.net.feature.copy.link.fetch;
+
+import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.Links;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.MetadataBarrier;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches the records of the mirror partitions that this node leads, for every link that is active in its image. One thread starts
+ * and stops the fetching when the links change, when a replica becomes leader, and every second.
+ */
+public final class LinkFetchers implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LinkFetchers.class);
+
+    /** The part of the heap that the fetched batches of all links may take. */
+    private static final int HEAP_SHARE = 10;
+
+    private static final long TICK_MS = 1_000;
+
+    private final Broker broker;
+    private final ScheduledExecutorService control = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("link-fetchers").factory());
+    private final ExecutorService reads = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("link-reads").factory());
+    private final LocalCopy.Shared shared;
+    private final Map<String, LinkFetch> fetches = new ConcurrentHashMap<>();
+
+    /** By link, the appends of partitions that were given up. */
+    private final Map<String, CompletableFuture<?>> draining = new HashMap<>();
+
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final MetadataQuorum.Subscription subscription;
+    private boolean isClosed;
+
+    public LinkFetchers(Broker broker) {
+        this.broker = broker;
+        this.shared = new LocalCopy.Shared(broker, new MetadataBarrier(broker.quorum()), reads);
+        broker.linkReporters()
+                .reportPartitionsWith(name -> Optional.ofNullable(fetches.get(name))
+                        .map(LinkFetch::reports)
+                        .orElse(List.of()));
+        broker.partitions().onElected(replica -> {
+            if (replica.isCopy()) {
+                schedule();
+            }
+        });
+        AtomicReference<Links> seen = new AtomicReference<>(Links.NONE);
+        this.subscription = broker.quorum().subscribe(image -> {
+            if (!seen.getAndSet(image.links()).equals(image.links())) {
+                schedule();
+            }
+        });
+        control.scheduleWithFixedDelay(() -> step(true), TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void schedule() {
+        if (!isScheduled.getAndSet(true)) {
+            try {
+                control.execute(() -> step(false));
+            } catch (RejectedExecutionException e) {
+                LOG.debug("ignoring a change after the fetchers have stopped", e);
+            }
+        }
+    }
+
+    private void step(boolean isTick) {
+        isScheduled.set(false);
+        try {
+            reconcile(broker.quorum().image(), isTick);
+        } catch (RuntimeException e) {
+            LOG.error("cannot start the link fetchers; retrying in {} ms", TICK_MS, e);
+        }
+    }
+
+    private synchronized void reconcile(MetadataImage image, boolean isTick) {
+        if (isClosed) {
+            return;
+        }
+        fetches.entrySet().removeIf(entry -> {
+            LinkFetch fetch = entry.getValue();
+            Optional<Link> link = image.links().withId(fetch.link().id());
+            if (link.map(Link::ref).equals(Optional.of(fetch.link()))) {
+                return false;
+            }
+            fetch.stop();
+            // It still knows how far the source was, which a failover reports.
+            return link.filter(now -> now.state() == Link.State.PAUSED).isEmpty();
+        });
+        draining.values().removeIf(CompletableFuture::isDone);
+        for (Link link : image.links().all()) {
+            if (link.state() == Link.State.ACTIVE) {
+                LinkFetch fetch = fetches.computeIfAbsent(link.name(), _ -> start(link));
+                fetch.follow(image, link);
+                if (isTick) {
+                    fetch.maintain(link);
+                }
+            }
+        }
+    }
+
+    private LinkFetch start(Link link) {
+        return new LinkFetch(
+                shared,
+                link,
+                () -> Runtime.getRuntime().maxMemory() / HEAP_SHARE / Math.max(1, fetches.size()),
+                appends -> {
+                    if (!appends.isDone()) {
+                        draining.merge(link.name(), appends, (one, other) -> CompletableFuture.allOf(one, other));
+                    }
+                });
+    }
+
+    /**
+     * Stops the fetching for a link that is not active any more in this node's image. It may wait for a fetcher that is appending.
+     *
+     * @return completes when every append has its outcome, which may take until its partition has a majority again; fails if the
+     *     link is active
+     */
+    public synchronized CompletableFuture<Void> stopped(String link) {
+        MetadataImage image = broker.quorum().image();
+        if (image.links()
+                .named(link)
+                .filter(now -> now.state() == Link.State.ACTIVE)
+                .isPresent()) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("link '" + link + "' is still active on node " + broker.nodeId()));
+        }
+        reconcile(image, false);
+        return CompletableFuture.allOf(draining.getOrDefault(link, CompletableFuture.completedFuture(null)));
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        subscription.close();
+        fetches.values().forEach(LinkFetch::stop);
+        fetches.clear();
+        // An interrupt would close the file that a thread reads, for the whole replica.
+        control.shutdown();
+        reads.shutdown();
+    }
+}

@@ -1,0 +1,191 @@
+package io.barnabas.net.feature.copy.link.reverse;
+
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.Causes;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.copy.link.message.ReverseMessages.Progress;
+import io.barnabas.net.feature.copy.link.message.ReverseMessages.Stage;
+import io.barnabas.net.feature.copy.link.report.LinkProblem;
+import io.barnabas.net.feature.copy.link.report.SyncReport;
+import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats attempts for each link that is reversing, for as long as this node leads the metadata quorum. */
+public final class Reverser implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Reverser.class);
+    private static final long CHECK_MS = 200;
+    private static final long FIRST_PAUSE_MS = 50;
+    private static final long LONGEST_PAUSE_MS = 2_000;
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration DESCRIPTION_MAX_AGE = Duration.ofSeconds(10);
+
+    private final Broker broker;
+    private final Map<UUID, Run> runs = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("link-reverser").factory());
+
+    public Reverser(Broker broker) {
+        this.broker = broker;
+        broker.linkReporters().reportSyncWith(this::report);
+        var _ = timer.scheduleWithFixedDelay(this::check, 0, CHECK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void check() {
+        MetadataImage image = broker.quorum().image();
+        runs.values().removeIf(run -> !run.thread.isAlive());
+        for (Link link : image.links().all()) {
+            if (isDue(link) && !runs.containsKey(link.id())) {
+                Run run = new Run(link.id());
+                runs.put(link.id(), run);
+                run.thread.start();
+            }
+        }
+    }
+
+    private boolean isDue(Link link) {
+        return link.state() == Link.State.REVERSING && broker.quorum().status().leader() == broker.nodeId();
+    }
+
+    /** Returns the progress of a link that is reversing, as far as this node knows it. */
+    Progress progress(Link link, int partitions) {
+        Run run = runs.get(link.id());
+        if (run == null) {
+            return new Progress(Stage.SAVING, 0, partitions, 0, List.of(), List.of());
+        }
+        return new Progress(
+                Stage.SAVING,
+                run.meter.partitionsDone().get(),
+                partitions,
+                run.meter.savedBytes().sum(),
+                Optional.ofNullable(run.obstacle).stream().toList(),
+                List.of());
+    }
+
+    /** Tells the status of a link what its reverse waits for. */
+    private Optional<SyncReport> report(String name) {
+        return broker.quorum()
+                .image()
+                .links()
+                .named(name)
+                .filter(link -> link.state() == Link.State.REVERSING)
+                .map(link -> runs.get(link.id()))
+                .map(run -> run.obstacle)
+                .map(obstacle -> new LinkProblem(
+                        LinkProblem.Kind.REVERSE_BLOCKED,
+                        "The reverse is waiting: " + obstacle + (obstacle.endsWith(".") ? "" : "."),
+                        "It continues automatically when the cause is fixed."))
+                .map(problem -> new SyncReport(Map.of(), List.of(problem)));
+    }
+
+    /** The attempts for one link. */
+    private final class Run {
+        private final UUID linkId;
+        private final Thread thread = Thread.ofVirtual().name("link-reverse").unstarted(this::repeat);
+        private final NodeSteps.Meter meter = new NodeSteps.Meter();
+        private volatile @Nullable String obstacle;
+        private @Nullable NewPrimary primary;
+        private long describedNs;
+
+        Run(UUID linkId) {
+            this.linkId = linkId;
+        }
+
+        private void repeat() {
+            try {
+                for (long pauseMs = FIRST_PAUSE_MS; ; ) {
+                    MetadataImage image = broker.quorum().image();
+                    Optional<Link> link = image.links().withId(linkId).filter(Reverser.this::isDue);
+                    if (link.isEmpty()) {
+                        return;
+                    }
+                    pauseMs = attempt(image, link.get()) ? FIRST_PAUSE_MS : Math.min(LONGEST_PAUSE_MS, pauseMs * 3 / 2);
+                    TimeUnit.MILLISECONDS.sleep(pauseMs);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                disconnect();
+            }
+        }
+
+        /** Attempts share the connections for a while, since opening them takes many round trips to a distant cluster. */
+        private NewPrimary primary(MetadataImage image, Link link) throws IOException {
+            if (System.nanoTime() - describedNs > DESCRIPTION_MAX_AGE.toNanos()) {
+                disconnect();
+            }
+            if (primary == null) {
+                primary = new NewPrimary(
+                        link.name(),
+                        link.source(),
+                        name -> image.topic(name)
+                                .flatMap(topic -> link.mirror(topic.id()))
+                                .isPresent());
+                describedNs = System.nanoTime();
+            }
+            return primary;
+        }
+
+        private void disconnect() {
+            if (primary != null) {
+                primary.close();
+                primary = null;
+            }
+        }
+
+        /** Returns whether the attempt has made progress. */
+        private boolean attempt(MetadataImage image, Link link) {
+            long savedBefore = meter.savedBytes().sum();
+            try {
+                if (new NodeSteps(broker, image, link, primary(image, link), meter)
+                        .machine()
+                        .attempt()) {
+                    LOG.info("link {}: this cluster now mirrors {}", link.name(), link.source());
+                }
+                obstacle = null;
+                return true;
+            } catch (IOException e) {
+                if (!(e instanceof Blocked)) {
+                    disconnect();
+                }
+                String reason = String.valueOf(e.getMessage());
+                if (!reason.equals(obstacle)) {
+                    LOG.info("link {}: the reverse is waiting: {}", link.name(), reason);
+                }
+                obstacle = reason;
+            } catch (RuntimeException e) {
+                LOG.error("link {}: an attempt to reverse it has failed", link.name(), e);
+                obstacle = "an error on node " + broker.nodeId() + ": " + Causes.message(e);
+            }
+            return meter.savedBytes().sum() > savedBefore;
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.close();
+        runs.values().forEach(run -> run.thread.interrupt());
+        try {
+            for (Run run : runs.values()) {
+                if (!run.thread.join(STOP_TIMEOUT)) {
+                    LOG.warn("the reverse of link {} has not stopped in time", run.linkId);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

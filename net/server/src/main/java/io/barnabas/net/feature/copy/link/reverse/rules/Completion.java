@@ -1,0 +1,24 @@
+package io.barnabas.net.feature.copy.link.reverse.rules;
+
+import io.barnabas.net.feature.copy.link.message.ReverseMessages.Stage;
+import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+
+/** Decides when a reverse is complete for a partition whose link has become active. */
+public final class Completion {
+
+    private Completion() {}
+
+    /**
+     * Returns the stage of a partition. One that was truncated below its fork offset lacks records that both clusters had before
+     * the reverse, and that only the new primary has now.
+     */
+    public static Stage stage(LinkStatus.Partition partition, long forkOffset) {
+        Long end = partition.end();
+        // A leader reports the end of its source only after it has verified the overlap.
+        Long sourceEnd = partition.sourceEnd();
+        if (end == null || sourceEnd == null) {
+            return Stage.VERIFYING;
+        }
+        return end < Math.min(forkOffset, sourceEnd) ? Stage.COPYING : Stage.FOLLOWING;
+    }
+}

@@ -1,0 +1,109 @@
+package io.barnabas.net.feature.copy.link.status;
+
+import io.barnabas.metadata.rules.LinkCommand;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.copy.link.status.rules.CheckpointRule;
+import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
+import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+import io.barnabas.net.feature.copy.link.status.rules.MirroredBackRule;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The duty of the quorum's leader to store the progress of each link in the metadata, so that its lag is still known when the
+ * source is down and nodes have restarted.
+ */
+public final class LinkCheckpoints implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LinkCheckpoints.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private final Broker broker;
+    private final LinkSurvey survey;
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("link-checkpoints").factory());
+
+    private LinkCheckpoints(Broker broker) {
+        this.broker = broker;
+        this.survey = new LinkSurvey(broker);
+    }
+
+    /** Starts the duty, which does nothing while the cluster has no links or another node leads the quorum. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    public static LinkCheckpoints start(Broker broker) {
+        LinkCheckpoints duty = new LinkCheckpoints(broker);
+        duty.thread.scheduleWithFixedDelay(
+                duty::storeAll, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        return duty;
+    }
+
+    private void storeAll() {
+        try {
+            MetadataImage image = broker.quorum().image();
+            if (broker.quorum().status().leader() == broker.nodeId()) {
+                CompletableFuture.allOf(image.links().all().stream()
+                                .filter(link -> link.state() == Link.State.ACTIVE)
+                                .map(link -> store(survey.layout(image, link)))
+                                .toArray(CompletableFuture[]::new))
+                        .get(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (Exception e) {
+            LOG.info(
+                    "cannot store the progress of the links; retrying in {} s: {}", INTERVAL.toSeconds(), e.toString());
+        }
+    }
+
+    /** The quorum refuses a checkpoint if the link has changed meanwhile; the next round makes up for that. */
+    private CompletableFuture<?> store(LinkLayout layout) {
+        long nowMs = broker.nowMs();
+        return survey.status(layout, nowMs)
+                .thenCompose(status ->
+                        confirmMirroredBack(broker, layout.link(), status).thenApply(_ -> status))
+                .thenCompose(status -> CheckpointRule.next(layout, status, nowMs)
+                        .map(next -> broker.quorum()
+                                .propose(new LinkCommand.CheckpointLink(
+                                        layout.link().ref(), next)))
+                        .orElseGet(() -> CompletableFuture.completedFuture(null)));
+    }
+
+    /**
+     * Stores which topics have the records again that a reversal has removed. The future never fails: the records stay set aside
+     * then, and the next round tries again.
+     *
+     * @param link the link as it was before the status was taken
+     */
+    public static CompletableFuture<?> confirmMirroredBack(Broker broker, Link link, LinkStatus status) {
+        MetadataImage image = broker.quorum().image();
+        Map<String, UUID> complete = MirroredBackRule.topics(image, link, status).stream()
+                .collect(Collectors.toMap(id -> image.topic(id).orElseThrow().name(), id -> id));
+        if (complete.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return IntactTopics.among(complete.keySet(), link)
+                .thenApply(intact -> complete.entrySet().stream()
+                        .filter(topic -> intact.contains(topic.getKey()))
+                        .map(Map.Entry::getValue)
+                        .toList())
+                .thenCompose(ids -> ids.isEmpty()
+                        ? CompletableFuture.completedFuture(null)
+                        : broker.quorum().propose(new LinkCommand.ConfirmMirroredBack(link.ref(), ids)))
+                .exceptionally(_ -> null);
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,115 @@
+package io.barnabas.net.feature.copy.link.status.rules;
+
+import io.barnabas.log.directory.SetAsideLog;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.MirrorTopic;
+import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.RemovedRecords;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.copy.link.report.LinkProblem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Decides whether a link has mirrored back the records that its reversal has removed. */
+public final class MirroredBackRule {
+
+    private MirroredBackRule() {}
+
+    /** Returns the ids of the topics whose removed offsets are all back. The source must also call them intact. */
+    public static List<UUID> topics(MetadataImage image, Link link, LinkStatus status) {
+        Set<String> diverged = status.problems().stream()
+                .filter(problem -> problem.kind() == LinkProblem.Kind.DIVERGED)
+                .flatMap(problem -> problem.partitions().stream())
+                .collect(Collectors.toSet());
+        List<UUID> ids = new ArrayList<>();
+        for (LinkStatus.Topic reported : status.topics()) {
+            TopicInfo topic = image.topics().get(reported.name());
+            MirrorTopic mirror = topic == null ? null : link.mirrors().get(topic.id());
+            if (topic != null
+                    && mirror != null
+                    && mirror.removed().isPresent()
+                    && topic.partitions().stream().allMatch(partition -> isReplicated(image, partition))
+                    && reported.partitions().stream()
+                            .allMatch(partition -> hasForkOffset(partition, mirror)
+                                    && hasSharedTail(partition, mirror)
+                                    && !diverged.contains(reported.name() + ":" + partition.partition()))) {
+                ids.add(topic.id());
+            }
+        }
+        return ids;
+    }
+
+    /** The high watermark also advances when the ISR has shrunk to the leader. */
+    private static boolean isReplicated(MetadataImage image, PartitionInfo partition) {
+        return 2 * image.inSync(partition, partition.leader()).size()
+                > partition.wanted().size();
+    }
+
+    private static boolean hasForkOffset(LinkStatus.Partition partition, MirrorTopic mirror) {
+        Long end = partition.end();
+        return end != null && end >= mirror.forkOffset(partition.partition()).orElse(0);
+    }
+
+    /**
+     * Whether a partition has all removed offsets that the source had too. They can lie beyond the fork offset, which may be unknown or
+     * too low, and their records are not saved to the lost topic.
+     */
+    public static boolean hasSharedTail(LinkStatus.Partition partition, MirrorTopic mirror) {
+        long removedTo = mirror.removed()
+                .map(removed -> removed.endOffset(partition.partition()))
+                .orElse(0L);
+        Long end = partition.end();
+        Long sourceEnd = partition.sourceEnd();
+        // The lag is known once the partition has had all records that the source had at some moment.
+        return end != null && sourceEnd != null && (end >= Math.min(removedTo, sourceEnd) || partition.lagMs() != null);
+    }
+
+    /**
+     * Whether a set-aside log was confirmed as mirrored back. Deleting a truncated topic confirms nothing: an operator does that
+     * in order to restore it.
+     */
+    public static boolean covers(MetadataImage image, SetAsideLog log) {
+        return switch (log.reason()) {
+            case REVERSED ->
+                image.deletedTopics().contains(RemovedRecords.truncationId(log.partitionId(), log.generation()))
+                        // A whole replica that has missed a later truncation may be of the same generation.
+                        && image.partitionOf(log.partitionId()).stream()
+                                .flatMap(partition -> partition.truncations().stream())
+                                .noneMatch(truncation -> truncation.generation() > log.generation());
+            case REPLACED -> image.deletedTopics().contains(log.partitionId());
+            default -> false;
+        };
+    }
+
+    /** Returns sentences that say where the removed records of a link are; none if all are mirrored back. */
+    public static List<String> notes(MetadataImage image, Link link) {
+        List<String> names = new ArrayList<>();
+        List<String> inBucket = new ArrayList<>();
+        for (TopicInfo topic : image.topics().values()) {
+            link.mirror(topic.id()).flatMap(MirrorTopic::removed).ifPresent(removed -> {
+                names.add(topic.name());
+                removed.ids().stream()
+                        .filter(id -> RemovedRecords.isReplacedBy(id, topic.id())
+                                && TopicConfigs.REMOTE_STORAGE_ENABLE.in(topic.configs()))
+                        .forEach(id -> inBucket.add(topic.name() + "/" + id));
+            });
+        }
+        List<String> notes = new ArrayList<>();
+        if (!names.isEmpty()) {
+            notes.add("The reversal of this link removed records of " + Words.some(names)
+                    + " that may not have been mirrored back."
+                    + " They are set aside on this cluster; see 'barnabas set-aside list'.");
+        }
+        if (!inBucket.isEmpty()) {
+            notes.add("The uploaded records are still in remote storage; run 'barnabas restore URL --topic TOPIC/ID"
+                    + " --as NEW' for " + Words.some(inBucket) + ".");
+        }
+        return notes;
+    }
+}

@@ -1,0 +1,134 @@
+package io.barnabas.net.feature.copy.mirror.rules;
+
+import io.barnabas.net.feature.copy.compare.rules.Description;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The settings that a copy needs to behave as its original does.
+ *
+ * <p>A topic behaves by the values in force, and most of those are defaults of its brokers. So a value that the original inherits
+ * is set for the copy wherever the copy would inherit another one.
+ *
+ * @param wanted the values that must be in force for the copy
+ * @param ignored the values of the original that are not copied, each with the reason
+ */
+public record CopySettings(SortedMap<String, Value> wanted, SortedMap<String, Ignored> ignored) {
+
+    private static final String MIN_ISR = "min.insync.replicas";
+    private static final String FOLLOWS = "follows";
+    private static final String INTERNAL_SEGMENT_BYTES = "internal.segment.bytes";
+
+    /** Kafka before 3.6 has one limit for timestamps in the past and in the future. */
+    private static final String OLD_TIMESTAMP_LIMIT = "message.timestamp.difference.max.ms";
+
+    private static final List<String> TIMESTAMP_LIMITS =
+            List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms");
+
+    /**
+     * The beginnings of the keys that say how a cluster stores and moves a log, and not which records it accepts or keeps. The
+     * defaults of the other cluster's brokers say nothing about the nodes here.
+     */
+    private static final List<String> OF_THE_CLUSTER = List.of(
+            "flush.",
+            "index.",
+            "segment.index.",
+            "segment.jitter.",
+            "file.delete.",
+            "preallocate",
+            "unclean.",
+            "local.retention.",
+            "remote.");
+
+    /** These name brokers of the other cluster. */
+    private static final Set<String> THROTTLES =
+            Set.of("leader.replication.throttled.replicas", "follower.replication.throttled.replicas");
+
+    /**
+     * The value in force of one setting.
+     *
+     * @param isOwn whether it is set for the topic, and not inherited
+     */
+    public record Value(String text, boolean isOwn) {
+        boolean means(Value other) {
+            return Description.canonical(text).equals(Description.canonical(other.text));
+        }
+    }
+
+    /** A value of the original that the copy does not get. */
+    public record Ignored(String value, String reason) {}
+
+    /**
+     * Decides about each setting of the original.
+     *
+     * @param copy all settings of the copy, which show the keys that this cluster has
+     * @param replicas the replication factor of the copy
+     */
+    public static CopySettings of(Map<String, Value> original, Map<String, Value> copy, int replicas) {
+        Map<String, Value> values = new HashMap<>(original);
+        values.remove(FOLLOWS);
+        Optional.ofNullable(values.remove(OLD_TIMESTAMP_LIMIT))
+                .ifPresent(limit -> TIMESTAMP_LIMITS.forEach(key -> values.merge(key, limit, CopySettings::limit)));
+        CopySettings settings = new CopySettings(new TreeMap<>(), new TreeMap<>());
+        values.forEach((key, value) -> {
+            if (!value.isOwn() && (!copy.containsKey(key) || isOfTheCluster(key))) {
+                return;
+            }
+            reasonToIgnore(key, value, copy, replicas)
+                    .ifPresentOrElse(
+                            reason -> settings.ignored.put(key, new Ignored(value.text(), reason)),
+                            () -> settings.wanted.put(key, value));
+        });
+        return settings;
+    }
+
+    /** Kafka 3.6 to 3.9 have both kinds of limit, and use the old one while the new one has its default. */
+    private static Value limit(Value recent, Value old) {
+        return recent.text().equals(Long.toString(Long.MAX_VALUE)) ? old : recent;
+    }
+
+    private static boolean isOfTheCluster(String key) {
+        return THROTTLES.contains(key) || OF_THE_CLUSTER.stream().anyMatch(key::startsWith);
+    }
+
+    private static Optional<String> reasonToIgnore(String key, Value value, Map<String, Value> copy, int replicas) {
+        Value present = copy.get(key);
+        if (present == null) {
+            return Optional.of(
+                    key.equals(INTERNAL_SEGMENT_BYTES) ? "it is meant for tests" : "this cluster has no such setting");
+        }
+        if (THROTTLES.contains(key)) {
+            return Optional.of("it refers to brokers of the other cluster");
+        }
+        if (key.equals(MIN_ISR) && value.text().strip().matches("\\d{1,9}")) {
+            int count = Integer.parseInt(value.text().strip());
+            if (count > replicas) {
+                return Optional.of("the copy's replication factor is " + replicas);
+            }
+            int inherited = Integer.parseInt(present.text().strip());
+            if (!value.isOwn() && !present.isOwn() && count < inherited && inherited <= replicas) {
+                return Optional.of("the default of this cluster is safer");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the changes that give a copy these settings: a value to set, or none for a setting to remove. */
+    public SortedMap<String, Optional<String>> changes(Map<String, Value> copy) {
+        SortedMap<String, Optional<String>> changes = new TreeMap<>();
+        copy.forEach((key, present) -> {
+            Value value = wanted.get(key);
+            if (value != null && (!value.means(present) || (value.isOwn() && !present.isOwn()))) {
+                changes.put(key, Optional.of(value.text()));
+            } else if (value == null && present.isOwn() && !key.equals(FOLLOWS) && !THROTTLES.contains(key)) {
+                changes.put(key, Optional.empty());
+            }
+        });
+        return changes;
+    }
+}

@@ -1,0 +1,137 @@
+package io.barnabas.net.feature.copy.mirror.rules;
+
+import io.barnabas.net.common.config.ScheduleNames;
+import io.barnabas.net.common.text.Spelling;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** The topics that a command line or a link names: all, or those of some names and regular expressions. */
+public final class TopicSelection {
+
+    public static final TopicSelection ALL = new TopicSelection(List.of());
+
+    /** Enough for an expression with several {@code .*} on the longest name, and a few milliseconds. */
+    private static final int MAX_STEPS = 1_000_000;
+
+    private final Map<String, Predicate<String>> options = new LinkedHashMap<>();
+    private final Set<String> onlyByName;
+
+    /**
+     * Parses the values of {@code --topic}.
+     *
+     * @param topics names, and expressions that begin with {@code ^}; none selects all topics
+     * @throws java.util.regex.PatternSyntaxException for an invalid expression
+     */
+    public TopicSelection(List<String> topics) {
+        this(topics, Set.of());
+    }
+
+    /** Returns the selection of a link, which has the index of Kafka's remote storage only if it names that topic. */
+    public static TopicSelection ofLink(List<String> topics) {
+        return new TopicSelection(topics, Set.of("__remote_log_metadata"));
+    }
+
+    private TopicSelection(List<String> topics, Set<String> onlyByName) {
+        this.onlyByName = onlyByName;
+        topics.forEach(topic -> options.put(topic, isExpression(topic) ? matching(topic) : topic::equals));
+    }
+
+    /** Thrown when an expression needs too many steps to decide on a name. */
+    public static final class TooComplexException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        TooComplexException(String expression, String topic) {
+            super("the expression " + expression + " takes too long to match the topic name '" + topic + "'");
+        }
+    }
+
+    /** Users write lookaheads such as {@code ^(?!tmp)}, which RE2 lacks. So Java's engine runs, with a limit on its steps. */
+    private static Predicate<String> matching(String expression) {
+        Pattern pattern = Pattern.compile(expression);
+        return topic -> pattern.matcher(new LimitedName(expression, topic)).find();
+    }
+
+    /** A topic name that can be read only {@link #MAX_STEPS} times. */
+    private static final class LimitedName implements CharSequence {
+        private final String expression;
+        private final String name;
+        private int steps;
+
+        LimitedName(String expression, String name) {
+            this.expression = expression;
+            this.name = name;
+        }
+
+        @Override
+        public char charAt(int index) {
+            if (++steps > MAX_STEPS) {
+                throw new TooComplexException(expression, name);
+            }
+            return name.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return name.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return name.subSequence(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private static boolean isExpression(String topic) {
+        return topic.startsWith("^");
+    }
+
+    /** Returns the topics that are selected by their names, and not by an expression. */
+    public List<String> names() {
+        return options.keySet().stream().filter(topic -> !isExpression(topic)).toList();
+    }
+
+    /**
+     * Returns whether a topic of this name may be selected: by itself, or as the schedule topic of a selected one.
+     *
+     * @throws TooComplexException when an expression backtracks too much on this name
+     */
+    public boolean includes(String topic) {
+        return includes(topic, false) || includes(topic, true);
+    }
+
+    /** Returns whether a topic is selected. A schedule topic goes with its target, whatever an expression says of its own name. */
+    public boolean includes(String topic, boolean isSchedule) {
+        return isSchedule
+                ? options.containsKey(topic)
+                        || ScheduleNames.targetName(topic).filter(this::matches).isPresent()
+                : matches(topic);
+    }
+
+    private boolean matches(String topic) {
+        if (onlyByName.contains(topic)) {
+            return options.containsKey(topic);
+        }
+        return options.isEmpty() || options.values().stream().anyMatch(option -> option.test(topic));
+    }
+
+    /** Returns a message for each name or expression that selects none of a cluster's topics. */
+    public List<String> unmatched(Collection<String> topics) {
+        return options.entrySet().stream()
+                .filter(option -> topics.stream().noneMatch(option.getValue()))
+                .map(option -> "--topic " + option.getKey() + " matches no topic that is visible in the other cluster"
+                        + (isExpression(option.getKey()) || topics.isEmpty()
+                                ? ""
+                                : " (the closest is " + Spelling.closest(option.getKey(), topics) + ")"))
+                .toList();
+    }
+}

@@ -1,0 +1,73 @@
+package io.barnabas.net.feature.delay;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.message.ScheduleMessages;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.http.Page;
+import io.barnabas.net.broker.http.PageRequest;
+import io.barnabas.net.broker.http.Questions;
+import io.barnabas.net.broker.http.RefusedException;
+import io.barnabas.net.broker.http.Reply;
+import io.barnabas.net.broker.security.access.AccessControl;
+import java.io.IOException;
+import java.util.Optional;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.message.DescribeProducersResponseData;
+
+/** Shows how many records wait for their delivery to a topic. */
+public final class DelayedPage implements Page {
+
+    public static final String PATH = "/api/v1/delayed";
+
+    private final Broker broker;
+    private final AccessControl control;
+
+    public DelayedPage(Broker broker, AccessControl control) {
+        this.broker = broker;
+        this.control = control;
+    }
+
+    @Override
+    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
+        String topic =
+                visit.query("topic").orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME"));
+        if (!control.of(visit.principal(), visit.remote()).allowsTopic(Operation.DESCRIBE, topic)) {
+            throw new RefusedException(403, visit.principal() + " may not describe topic " + topic);
+        }
+        MetadataImage image = broker.quorum().image();
+        if (image.readableTopic(topic).isEmpty()) {
+            throw new RefusedException(404, "there is no topic " + topic);
+        }
+        Optional<TopicInfo> schedule = ScheduleTopics.scheduleOf(image, topic);
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("scheduleTopic", schedule.map(TopicInfo::name).orElse(null));
+        ScheduleMessages.Page page = schedule.isPresent() ? ask(visit, image, schedule.get()) : null;
+        return Reply.json(json.put("waiting", page == null ? 0 : page.waiting())
+                .put("refused", page == null ? 0 : page.refused())
+                .toString());
+    }
+
+    private ScheduleMessages.Page ask(PageRequest visit, MetadataImage image, TopicInfo schedule)
+            throws RefusedException, IOException, InterruptedException {
+        NodeInfo leader = image.node(broker.leaderOf(schedule.id(), 0).leader())
+                .orElseThrow(() -> new RefusedException(503, "topic " + schedule.name() + " currently has no leader"));
+        try {
+            return ScheduleMessages.page((DescribeProducersResponseData) new Questions(broker)
+                    .ask(
+                            visit,
+                            leader,
+                            ScheduleMessages.VERSION,
+                            ScheduleMessages.request(schedule.name(), new ScheduleMessages.Query(null, null, 0))));
+        } catch (ApiException e) {
+            throw new RefusedException(e instanceof AuthorizationException ? 403 : 503, String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,411 @@
+package io.barnabas.net.feature.delay;
+
+import static io.barnabas.net.broker.clock.ClusterClock.elapsedMs;
+
+import io.barnabas.log.AppendOutcome;
+import io.barnabas.log.AppendRefusal;
+import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.TrimOutcome;
+import io.barnabas.metadata.ProducerIds;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.Causes;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.delay.rules.Delivery;
+import io.barnabas.net.feature.delay.rules.Dispatcher;
+import io.barnabas.net.feature.delay.rules.Listing;
+import io.barnabas.net.feature.delay.rules.MemoryAccount;
+import io.barnabas.net.feature.delay.rules.Note;
+import io.barnabas.net.feature.delay.rules.Schedule;
+import io.barnabas.net.feature.delay.rules.Scheduled;
+import io.barnabas.net.feature.delay.rules.Takeover;
+import io.barnabas.net.feature.delay.rules.Trimmer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Delivers the records of one schedule topic for one {@link Term}. One virtual thread owns the index and the rules; whatever
+ * waits for another node runs on a thread of its own, and posts its result back.
+ */
+final class Scheduler {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+
+    /** The longest sleep, after which the clock is read again and the condition is published. */
+    private static final long TICK_MS = 1_000;
+
+    private static final long RETRY_MS = 100;
+    private static final long RESTART_MS = 5_000;
+    private static final int MAX_QUESTIONS = 64;
+
+    /** The parts that all schedulers of a node share. */
+    record Shared(Broker broker, ProducerIds producerIds, Path directory, RocksStore.Memory memory) {}
+
+    /** @param offset the offset below which the log must be applied, so that the answer has what was acknowledged before */
+    private record Question(long offset, Function<Schedule, Listing> query, CompletableFuture<Listing> answer) {}
+
+    private final Shared shared;
+    private final Term term;
+    private final String name;
+    private final Target target;
+    private final Thread thread;
+    private final Semaphore wake = new Semaphore(0);
+    private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
+    private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
+    private final long begunMs = elapsedMs();
+    private volatile boolean isStopped;
+    private volatile boolean isLoaded;
+
+    // For the scheduler's thread only.
+    private final ConditionReporter reporter;
+    private boolean isTrimming;
+    private long carriedTo = -1;
+
+    Scheduler(Shared shared, Term term) {
+        this.shared = shared;
+        this.term = term;
+        this.name = term.replica().topic();
+        this.target = new Target(shared.broker(), term.targetId(), this::isActive);
+        this.reporter = new ConditionReporter(shared.broker(), term, target);
+        this.thread = Thread.ofVirtual().name("scheduler-" + name).unstarted(this::run);
+    }
+
+    /** The time by which records are due. */
+    private long nowMs() {
+        return shared.broker().clock().now().earliestMs();
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Asks the thread to end. An interrupt would close the segment file that it reads. */
+    void stop() {
+        isStopped = true;
+        wake.release();
+    }
+
+    Thread thread() {
+        return thread;
+    }
+
+    boolean isActive() {
+        return !isStopped && term.isCurrent(shared.broker());
+    }
+
+    CompletableFuture<Listing> ask(Function<Schedule, Listing> query) {
+        PartitionReplica.Offsets offsets = term.replica().offsets();
+        Question question = new Question(
+                offsets.lastStableOffset(),
+                offsets.lastStableOffset() < offsets.highWatermark() ? query.andThen(Listing::incomplete) : query,
+                new CompletableFuture<>());
+        questions.add(question);
+        wake.release();
+        if ((!isLoaded || questions.size() > MAX_QUESTIONS) && questions.remove(question)) {
+            refuse(question);
+        }
+        return question.answer();
+    }
+
+    private void refuse(Question question) {
+        question.answer().completeExceptionally(new IOException("the leader of " + name + " is loading or busy"));
+    }
+
+    private void run() {
+        PartitionReplica.Registration watch = term.replica().watch(wake::release);
+        try {
+            try {
+                // The first load is the only one unless the log comes from another cluster.
+                if (!serve(false)) {
+                    serve(true);
+                }
+            } catch (IOException | RuntimeException e) {
+                fail(e);
+            }
+        } catch (InterruptedException e) {
+            LOG.debug("{}: the scheduler is stopping", name, e);
+        } finally {
+            isStopped = true;
+            watch.close();
+            shared.broker().schedules().remove(name);
+        }
+    }
+
+    /** Reports a failure for a while; {@link Schedulers} then begins again from the log. */
+    private void fail(Exception failure) throws InterruptedException {
+        if (isActive()) {
+            LOG.warn("{}: delivery is paused; rebuilding the index in 5 s", name, failure);
+            reporter.failed(Causes.message(failure));
+        }
+        for (long untilMs = elapsedMs() + RESTART_MS; elapsedMs() < untilMs; ) {
+            pause(RETRY_MS);
+        }
+    }
+
+    /** Loads the schedule and delivers until the term ends; returns false when a takeover is needed first. */
+    private boolean serve(boolean takesOver) throws IOException, InterruptedException {
+        try (RocksStore store = new RocksStore(
+                        shared.directory().resolve(term.scheduleId().toString()), shared.memory());
+                MemoryAccount account =
+                        new MemoryAccount(shared.broker().recordMemory().scheduled())) {
+            Schedule schedule = new Schedule(store, term.partitions(), takesOver, account);
+            ScheduleLog log = new ScheduleLog(
+                    term, shared.broker().recordMemory(), shared.broker().clock(), schedule);
+            catchUp(log, schedule);
+            if (!schedule.lineage().equals(term.lineage())) {
+                if (!takesOver && log.position() > 0) {
+                    return false;
+                }
+                takeOver(log, schedule);
+            }
+            LOG.info(
+                    "{}: {} records are waiting; loaded in {} ms",
+                    name,
+                    schedule.waitingCount(),
+                    elapsedMs() - begunMs);
+            isLoaded = true;
+            reporter.loaded();
+            Dispatcher dispatcher = new Dispatcher(schedule, Trimmer.Limits.DEFAULT, this::queuesIntents);
+            while (true) {
+                pause(step(log, schedule, dispatcher));
+            }
+        } finally {
+            isLoaded = false;
+            for (Question question; (question = questions.poll()) != null; ) {
+                refuse(question);
+            }
+        }
+    }
+
+    /** A record in an intent cannot be cancelled, so intents are queued only while a transaction makes that necessary. */
+    private boolean queuesIntents() {
+        PartitionReplica.Offsets offsets = term.replica().offsets();
+        return offsets.lastStableOffset() < offsets.highWatermark()
+                && shared.broker().quorum().image().has(FeatureLevels.Feature.QUEUED_INTENTS);
+    }
+
+    /** Waits for an event, and ends the thread when the term is over. */
+    private void pause(long ms) throws InterruptedException {
+        if (ms <= 0) {
+            // Reading and indexing never block, and so would keep other virtual threads from their carrier.
+            Thread.yield();
+        } else if (wake.tryAcquire(ms, TimeUnit.MILLISECONDS)) {
+            wake.drainPermits();
+        }
+        if (!isActive()) {
+            throw new InterruptedException("the term has ended");
+        }
+    }
+
+    private void catchUp(ScheduleLog log, Schedule schedule) throws InterruptedException {
+        for (long end = term.replica().offsets().logEndOffset();
+                log.position() < end || !shared.broker().clock().now().isCompared(); ) {
+            pause(read(log) ? 0 : RETRY_MS);
+            reporter.publish(log, schedule);
+        }
+    }
+
+    private boolean read(ScheduleLog log) {
+        try {
+            boolean hasRead = log.applyNext();
+            if (hasRead) {
+                reporter.logError("");
+            }
+            return hasRead;
+        } catch (IOException e) {
+            reporter.logError(name + " cannot be read: " + Causes.message(e));
+            return false;
+        }
+    }
+
+    private void takeOver(ScheduleLog log, Schedule schedule) throws IOException, InterruptedException {
+        Takeover takeover = new Takeover(schedule, term.lineage());
+        for (int partition : takeover.search(target, nowMs())) {
+            LOG.warn(
+                    "{}: the search for delivered records in partition {} of the target topic stopped after 1 GiB;"
+                            + " earlier deliveries may be repeated, or stay missing if the topic has lost them",
+                    name,
+                    partition);
+        }
+        for (List<Note> notes; !(notes = takeover.nextBatch()).isEmpty(); ) {
+            while (log.append(notes).join() instanceof AppendOutcome.Refused refused) {
+                if (isFinal(refused)) {
+                    throw new IOException(refused.message());
+                }
+                reporter.logError(name + " rejects writes: " + refused.message());
+                reporter.publish(log, schedule);
+                pause(RETRY_MS);
+            }
+        }
+        catchUp(log, schedule);
+    }
+
+    private static boolean isFinal(AppendOutcome.Refused refused) {
+        return refused.reason() == AppendRefusal.TOO_LARGE || refused.reason() == AppendRefusal.INVALID_BATCH;
+    }
+
+    /** Does all that can be done now, and returns the time to wait. */
+    private long step(ScheduleLog log, Schedule schedule, Dispatcher dispatcher) {
+        for (Runnable result; (result = results.poll()) != null; ) {
+            result.run();
+        }
+        boolean hasRead = read(log);
+        dispatcher.appliedTo(log.position());
+        if (dispatcher.needsProducerId()) {
+            shared.producerIds().poll().ifPresent(dispatcher::useProducerId);
+        }
+        for (Delivery delivery : dispatcher.start()) {
+            inBackground(() -> {
+                target.deliver(delivery, ids -> load(schedule, ids));
+                return () -> finished(dispatcher.finished(delivery, nowMs()));
+            });
+        }
+        for (int partition : dispatcher.prepare(nowMs())) {
+            inBackground(() -> {
+                long end = target.endOffset(partition);
+                return () -> dispatcher.prepared(partition, end, nowMs());
+            });
+        }
+        List<Note> notes = dispatcher.nextBatch(elapsedMs());
+        if (!notes.isEmpty()) {
+            append(log, dispatcher, notes);
+        }
+        trim(log, dispatcher.trimmer());
+        Question question = questions.peek();
+        boolean answers = question != null && question.offset() <= log.position() && questions.remove(question);
+        if (question != null && answers) {
+            question.answer().completeAsync(() -> question.query().apply(schedule), Runnable::run);
+        }
+        reporter.publish(log, schedule);
+        if (hasRead || answers || dispatcher.hasWork(elapsedMs())) {
+            return 0;
+        }
+        long nowMs = nowMs();
+        return Math.clamp(dispatcher.nextDueMs(), nowMs, nowMs + (dispatcher.needsProducerId() ? 10 : TICK_MS)) - nowMs;
+    }
+
+    /** Has the scheduler's thread, which owns the index, load records for the thread of a delivery. */
+    private List<Scheduled> load(Schedule schedule, List<Long> ids) throws IOException {
+        BlockingQueue<List<Scheduled>> answer = new ArrayBlockingQueue<>(1);
+        post(() -> answer.add(schedule.records(ids)));
+        try {
+            while (isLoaded) {
+                List<Scheduled> records = answer.poll(RETRY_MS, TimeUnit.MILLISECONDS);
+                if (records != null) {
+                    return records;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throw new IOException("the scheduler has stopped");
+    }
+
+    private void finished(Note.Outcome outcome) {
+        reporter.delivered(outcome.delivered().size());
+        if (!outcome.refused().isEmpty()) {
+            LOG.warn(
+                    "{}: the topic has rejected {} records of partition {}, which remain scheduled: {}",
+                    name,
+                    outcome.refused().size(),
+                    outcome.writer().partition(),
+                    outcome.refused().getFirst().reason());
+        }
+    }
+
+    private void append(ScheduleLog log, Dispatcher dispatcher, List<Note> notes) {
+        log.append(notes)
+                .thenAccept(outcome -> post(() -> {
+                    if (outcome instanceof AppendOutcome.Appended appended) {
+                        dispatcher.appended(appended.baseOffset() + notes.size());
+                    } else if (outcome instanceof AppendOutcome.Refused refused && isFinal(refused)) {
+                        if (!dispatcher.dropBatch(elapsedMs())) {
+                            throw new IllegalStateException(refused.message());
+                        }
+                        LOG.warn(
+                                "{}: waiting records cannot be carried forward, so the log grows: {}",
+                                name,
+                                refused.message());
+                    } else if (outcome instanceof AppendOutcome.Refused refused) {
+                        reporter.logError(name + " rejects writes: " + refused.message());
+                        inBackground(() -> {
+                            Thread.sleep(RETRY_MS);
+                            return () -> append(log, dispatcher, notes);
+                        });
+                    }
+                }));
+    }
+
+    /** A backup must have the carried records before it loses their first copies. */
+    private void trim(ScheduleLog log, Trimmer trimmer) {
+        OptionalLong offset = trimmer.trimOffset(elapsedMs());
+        if (isTrimming || offset.isEmpty()) {
+            return;
+        }
+        isTrimming = true;
+        carriedTo = carriedTo < 0 ? log.position() : carriedTo;
+        CompletableFuture<Boolean> isBackedUp = log.isBackedUp(carriedTo, uploads());
+        inBackground(() -> {
+            if (isBackedUp.join()
+                    && isActive()
+                    && term.replica().trimTo(offset.getAsLong()).join() instanceof TrimOutcome.Trimmed) {
+                return () -> {
+                    trimmer.trimmed();
+                    carriedTo = -1;
+                    isTrimming = false;
+                };
+            }
+            Thread.sleep(RESTART_MS);
+            return () -> isTrimming = false;
+        });
+    }
+
+    private boolean uploads() {
+        Map<String, String> settings = shared.broker()
+                .quorum()
+                .image()
+                .topic(term.scheduleId())
+                .map(TopicInfo::configs)
+                .orElse(Map.of());
+        return term.replica().remoteStatus().isPresent()
+                && !Boolean.parseBoolean(
+                        settings.getOrDefault("remote.log.copy.disable", "").strip());
+    }
+
+    /** Work that may block. It returns what the scheduler's thread does with its result. */
+    private interface Job {
+        Runnable run() throws InterruptedException;
+    }
+
+    private void inBackground(Job job) {
+        Thread.ofVirtual().name("delivery-" + name).start(() -> {
+            try {
+                post(job.run());
+            } catch (InterruptedException e) {
+                stop();
+            } catch (RuntimeException e) {
+                post(() -> {
+                    throw e;
+                });
+            }
+        });
+    }
+
+    private void post(Runnable result) {
+        results.add(result);
+        wake.release();
+    }
+}

@@ -1,0 +1,163 @@
+package io.barnabas.net.feature.delay;
+
+import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.ProducerIds;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.Causes;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.delay.rules.Listing;
+import io.barnabas.net.feature.delay.rules.Place;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a {@link Scheduler} for each schedule topic that this node leads. Without schedule topics it has no thread and no files. */
+public final class Schedulers implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Schedulers.class);
+
+    /** The longest time until a change of leadership is noticed that the metadata do not show yet. */
+    private static final long POLL_MS = 200;
+
+    private final Broker broker;
+    private final Path directory;
+    private final ProducerIds producerIds;
+    private final Map<UUID, Scheduler> running = new ConcurrentHashMap<>();
+    private final Semaphore wake = new Semaphore(0);
+    private MetadataQuorum.@Nullable Subscription subscription;
+    private @Nullable Thread supervisor;
+    private volatile boolean isClosed;
+
+    /** @param directory holds the indexes, and nothing that is needed after a restart */
+    public Schedulers(Broker broker, Path directory) {
+        this.broker = broker;
+        this.directory = directory;
+        this.producerIds = new ProducerIds(broker.quorum(), broker.nodeId());
+    }
+
+    /** Begins to watch for schedule topics; called when the node serves. */
+    public void start() {
+        try {
+            Utils.delete(directory.toFile());
+        } catch (IOException e) {
+            LOG.warn("the old indexes in {} cannot be deleted: {}", directory, Causes.message(e));
+        }
+        MetadataQuorum.Subscription begun = broker.quorum().subscribe(this::changed);
+        synchronized (this) {
+            subscription = begun;
+        }
+    }
+
+    /**
+     * Returns a page of the records that wait in a schedule topic. Fails with an IOException when this node does not lead it, or
+     * is still loading it.
+     *
+     * @param key null for the records of all keys
+     */
+    public CompletableFuture<Listing> list(UUID scheduleTopicId, byte @Nullable [] key, Place after, int limit) {
+        Scheduler scheduler = running.get(scheduleTopicId);
+        return scheduler == null
+                ? CompletableFuture.failedFuture(new IOException(
+                        "node " + broker.nodeId() + " is not currently delivering the records of this topic"))
+                : scheduler.ask(schedule -> schedule.list(key, after, limit));
+    }
+
+    private static Stream<TopicInfo> scheduleTopics(MetadataImage image) {
+        return Stream.iterate(
+                        image.topics().ceilingEntry(ScheduleTopics.PREFIX),
+                        entry -> entry != null && entry.getKey().startsWith(ScheduleTopics.PREFIX),
+                        entry -> image.topics().higherEntry(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .filter(ScheduleTopics::isSchedule);
+    }
+
+    private synchronized void changed(MetadataImage image) {
+        if (supervisor != null) {
+            wake.release();
+        } else if (!isClosed && scheduleTopics(image).findAny().isPresent()) {
+            supervisor = Thread.ofVirtual().name("schedulers").start(this::supervise);
+        }
+    }
+
+    private void supervise() {
+        UnopenedSchedules unopened = new UnopenedSchedules(broker);
+        try (RocksStore.Memory memory = new RocksStore.Memory()) {
+            Scheduler.Shared shared = new Scheduler.Shared(broker, producerIds, directory, memory);
+            while (goesOn()) {
+                scheduleTopics(broker.quorum().image())
+                        .filter(topic -> !isClosed && !running.containsKey(topic.id()))
+                        .flatMap(topic -> Term.of(broker, topic.id()).stream())
+                        .forEach(term -> {
+                            Scheduler scheduler = new Scheduler(shared, term);
+                            scheduler.start();
+                            running.put(term.scheduleId(), scheduler);
+                        });
+                MetadataImage image = broker.quorum().image();
+                unopened.report(image, scheduleTopics(image));
+                awaitChange();
+            }
+            unopened.report(broker.quorum().image(), Stream.empty());
+        }
+    }
+
+    private void awaitChange() {
+        try {
+            if (wake.tryAcquire(isClosed ? 1 : POLL_MS, TimeUnit.MILLISECONDS)) {
+                wake.drainPermits();
+            }
+        } catch (InterruptedException e) {
+            // The shared memory must outlive the schedulers, so the supervisor ends only after them.
+            isClosed = true;
+        }
+    }
+
+    private boolean goesOn() {
+        running.values().stream()
+                .filter(scheduler -> isClosed || !scheduler.isActive())
+                .forEach(Scheduler::stop);
+        running.values().removeIf(scheduler -> !scheduler.thread().isAlive());
+        synchronized (this) {
+            if (running.isEmpty()
+                    && (isClosed
+                            || scheduleTopics(broker.quorum().image()).findAny().isEmpty())) {
+                supervisor = null;
+            }
+            return supervisor != null;
+        }
+    }
+
+    @Override
+    public void close() {
+        Thread last;
+        MetadataQuorum.Subscription begun;
+        synchronized (this) {
+            isClosed = true;
+            last = supervisor;
+            begun = subscription;
+        }
+        if (begun != null) {
+            begun.close();
+        }
+        wake.release();
+        try {
+            if (last != null && !last.join(Duration.ofSeconds(5))) {
+                LOG.warn("a scheduler is still waiting for another node");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.barnabas.net.feature.delay;
+
+import io.barnabas.log.PartitionReplica;
+import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.config.TopicConfigs;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * One leadership of a schedule topic. It also ends when the target gets more partitions, and when one of the two topics becomes a
+ * copy.
+ *
+ * @param lineage differs between clusters, and after the schedule's log has lost committed records
+ */
+record Term(PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId, int partitions, String lineage) {
+
+    /** Returns the current term; empty unless this node has to deliver the records of the topic. */
+    static Optional<Term> of(Broker broker, UUID scheduleId) {
+        MetadataImage image = broker.quorum().image();
+        TopicInfo schedule = image.topic(scheduleId).orElse(null);
+        TopicInfo target = schedule == null
+                ? null
+                : ScheduleTopics.targetOf(image, schedule).orElse(null);
+        PartitionReplica replica = broker.replica(scheduleId, 0).orElse(null);
+        if (schedule == null || target == null || replica == null) {
+            return Optional.empty();
+        }
+        PartitionReplica.Leadership leadership = replica.leadership();
+        if (!leadership.local() || replica.isCopy() || isCopy(schedule) || isCopy(target)) {
+            return Optional.empty();
+        }
+        PartitionInfo partition = schedule.partitions().getFirst();
+        String lineage = image.clusterId() + "/" + scheduleId + "/"
+                + partition.truncations().size() + "/"
+                + partition.recovery().map(PartitionInfo.Recovery::epoch).orElse(-1);
+        return Optional.of(new Term(
+                replica,
+                leadership.epoch(),
+                scheduleId,
+                target.id(),
+                target.partitions().size(),
+                lineage));
+    }
+
+    static boolean isCopy(TopicInfo topic) {
+        return !topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "").isEmpty();
+    }
+
+    boolean isCurrent(Broker broker) {
+        return of(broker, scheduleId).equals(Optional.of(this));
+    }
+}

@@ -1,0 +1,90 @@
+package io.barnabas.net.feature.find;
+
+import io.barnabas.log.DecompressionBudget;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.broker.security.quota.QuotaKey;
+import io.barnabas.net.feature.find.FindMessages.LeaderPart;
+import io.barnabas.net.feature.find.rules.FindRequest;
+import io.barnabas.net.feature.find.rules.Findings;
+import io.barnabas.net.feature.find.rules.Findings.Reason;
+import io.barnabas.net.feature.find.rules.RecordMatcher;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Searches the partitions that this node leads. Searches have threads of their own, which exist only while they are used. They
+ * take turns to scan, so that together they occupy at most a quarter of the processors, or one.
+ */
+final class LeaderSearches {
+
+    private static final int MAX_RUNNING = 4;
+    private static final int MAX_WAITING = 32;
+    private static final long IDLE_S = 10;
+
+    private final Broker broker;
+    private final CurrentMetadata metadata;
+    private final DecompressionBudget unpacking;
+    private final ClientQuotas quotas;
+    private final Semaphore turns =
+            new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 4), true);
+
+    /** Never interrupted, since that would close the segment file that a thread reads. A search ends with its replicas. */
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            MAX_RUNNING,
+            MAX_RUNNING,
+            IDLE_S,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(MAX_WAITING),
+            Thread.ofPlatform().daemon().name("find-", 0).factory());
+
+    LeaderSearches(Broker broker, CurrentMetadata metadata, DecompressionBudget unpacking, ClientQuotas quotas) {
+        this.broker = broker;
+        this.metadata = metadata;
+        this.unpacking = unpacking;
+        this.quotas = quotas;
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    /** @param positions the partitions, each with the offset below which it is searched */
+    CompletableFuture<Findings> search(
+            UUID topicId, Map<Integer, Long> positions, FindRequest request, LeaderPart part, String principal) {
+        BatchScanner scanner = new BatchScanner(
+                System.nanoTime()
+                        + TimeUnit.MILLISECONDS.toNanos(request.options().timeoutMs()),
+                bytes -> quotas.use(QuotaKey.CONSUMED, principal, part.clientId(), (double) bytes),
+                turns,
+                unpacking,
+                new RecordMatcher(request, part.keys()));
+        try {
+            return CompletableFuture.supplyAsync(() -> run(topicId, positions, request, part, scanner), threads);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.completedFuture(Findings.failed(
+                    positions, Reason.BUSY, "too many searches are waiting on node " + broker.nodeId()));
+        }
+    }
+
+    private Findings run(
+            UUID topicId, Map<Integer, Long> positions, FindRequest request, LeaderPart part, BatchScanner scanner) {
+        CommittingProducers committing = new CommittingProducers(metadata::committingProducers);
+        Findings all = Findings.NONE;
+        for (Map.Entry<Integer, Long> at : positions.entrySet()) {
+            Findings found = broker.replica(topicId, at.getKey())
+                    .filter(replica -> replica.leadership().local() && replica.knowsHighWatermark())
+                    .map(replica ->
+                            new PartitionSearch(replica, request, part.keys(), scanner, committing).run(at.getValue()))
+                    .orElseGet(() -> Findings.failed(
+                            Map.ofEntries(at),
+                            Reason.NO_LEADER,
+                            "node " + broker.nodeId() + " is no longer the leader, or too few replicas are in sync"));
+            all = all.merge(found, request.options().limit());
+        }
+        return all;
+    }
+}

@@ -1,0 +1,184 @@
+package io.barnabas.net.feature.share;
+
+import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.share.rules.ShareLedger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
+import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
+import org.apache.kafka.common.message.WriteShareGroupStateResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Reads and writes the state of share groups (start offset and delivery states) at the groups' coordinators. While a
+ * coordinator moves to another node, requests are repeated for as long as a client may be expected to wait.
+ */
+final class ProgressClient {
+
+    private static final short READ_VERSION = 0;
+    private static final short WRITE_VERSION = 1;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long PAUSE_MS = 50;
+
+    private final Broker broker;
+
+    ProgressClient(Broker broker) {
+        this.broker = broker;
+    }
+
+    /**
+     * The state that a partition's leader reads when it takes a share group's partition over.
+     *
+     * @param startOffset -1 when the group has not begun with the partition yet
+     */
+    record Taken(Errors error, int stateEpoch, long startOffset, List<ShareLedger.KnownRun> known) {
+
+        private static Taken failed(Errors error) {
+            return new Taken(error, 0, -1, List.of());
+        }
+    }
+
+    /** Takes a partition over: the coordinator then refuses writes by leaders of earlier epochs. Never fails. */
+    CompletableFuture<Taken> take(SharePlace place, int leaderEpoch) {
+        var request = new ReadShareGroupStateRequestData()
+                .setGroupId(place.group())
+                .setTopics(List.of(new ReadShareGroupStateRequestData.ReadStateData()
+                        .setTopicId(id(place))
+                        .setPartitions(List.of(new ReadShareGroupStateRequestData.PartitionData()
+                                .setPartition(place.partition())
+                                .setLeaderEpoch(leaderEpoch)))));
+        return ask(
+                place.group(),
+                System.nanoTime(),
+                READ_VERSION,
+                request,
+                ProgressClient::taken,
+                Taken::error,
+                Taken::failed);
+    }
+
+    private static Taken taken(ApiMessage response) {
+        var result = ((ReadShareGroupStateResponseData) response)
+                .results()
+                .getFirst()
+                .partitions()
+                .getFirst();
+        List<ShareLedger.KnownRun> known = new ArrayList<>();
+        for (var batch : result.stateBatches()) {
+            known.add(new ShareLedger.KnownRun(
+                    batch.lastOffset() - batch.firstOffset() + 1,
+                    ShareStates.deliveries(batch),
+                    batch.deliveryState() != ShareStates.AVAILABLE,
+                    batch.deliveryCount() >= ShareStates.REJECTED));
+        }
+        return new Taken(Errors.forCode(result.errorCode()), result.stateEpoch(), result.startOffset(), known);
+    }
+
+    /**
+     * Writes the group's state in the partition to the coordinator. Never fails.
+     *
+     * @param sinceNs when the oldest acknowledgement that waits for this write arrived. Retries end early enough to answer it within
+     *     the client's default {@code request.timeout.ms} of 30 s, after which the client would drop the connection
+     */
+    CompletableFuture<Errors> write(
+            SharePlace place,
+            long sinceNs,
+            int stateEpoch,
+            int leaderEpoch,
+            long startOffset,
+            List<ShareLedger.KnownRun> known) {
+        List<WriteShareGroupStateRequestData.StateBatch> batches = new ArrayList<>();
+        long first = startOffset;
+        int complete = 0;
+        int rejected = broker.quorum().image().has(Feature.REJECTED_RECORDS) ? ShareStates.REJECTED : 0;
+        for (ShareLedger.KnownRun run : known) {
+            batches.add(new WriteShareGroupStateRequestData.StateBatch()
+                    .setFirstOffset(first)
+                    .setLastOffset(first + run.length() - 1)
+                    .setDeliveryState(run.done() ? ShareStates.ACKNOWLEDGED : ShareStates.AVAILABLE)
+                    .setDeliveryCount((short) (run.deliveries() + (run.rejected() ? rejected : 0))));
+            first += run.length();
+            complete += run.done() ? (int) run.length() : 0;
+        }
+        var request = new WriteShareGroupStateRequestData()
+                .setGroupId(place.group())
+                .setTopics(List.of(new WriteShareGroupStateRequestData.WriteStateData()
+                        .setTopicId(id(place))
+                        .setPartitions(List.of(new WriteShareGroupStateRequestData.PartitionData()
+                                .setPartition(place.partition())
+                                .setStateEpoch(stateEpoch)
+                                .setLeaderEpoch(leaderEpoch)
+                                .setStartOffset(startOffset)
+                                .setDeliveryCompleteCount(complete)
+                                .setStateBatches(batches)))));
+        return ask(
+                place.group(),
+                sinceNs,
+                WRITE_VERSION,
+                request,
+                response -> Errors.forCode(((WriteShareGroupStateResponseData) response)
+                        .results()
+                        .getFirst()
+                        .partitions()
+                        .getFirst()
+                        .errorCode()),
+                error -> error,
+                error -> error);
+    }
+
+    private static Uuid id(SharePlace place) {
+        return new Uuid(
+                place.topicId().getMostSignificantBits(), place.topicId().getLeastSignificantBits());
+    }
+
+    private <T> CompletableFuture<T> ask(
+            String group,
+            long sinceNs,
+            short version,
+            ApiMessage request,
+            Function<ApiMessage, T> reading,
+            Function<T, Errors> error,
+            Function<Errors, T> failed) {
+        long untilNs = sinceNs + RETRY_NS;
+        Supplier<CompletableFuture<T>> once = () -> {
+            Optional<NodeInfo> coordinator = broker.quorum()
+                    .image()
+                    .node(broker.quorum().image().coordinator(group).nodeId());
+            return coordinator.isEmpty()
+                    ? CompletableFuture.completedFuture(failed.apply(Errors.COORDINATOR_NOT_AVAILABLE))
+                    : broker.peers()
+                            .ask(coordinator.get(), version, request, TIMEOUT)
+                            .thenApply(reading)
+                            .exceptionally(lost -> failed.apply(Errors.COORDINATOR_NOT_AVAILABLE));
+        };
+        return again(once, error, untilNs);
+    }
+
+    private static <T> CompletableFuture<T> again(
+            Supplier<CompletableFuture<T>> once, Function<T, Errors> error, long untilNs) {
+        return once.get().thenCompose(answer -> {
+            boolean later = switch (error.apply(answer)) {
+                case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS -> true;
+                default -> false;
+            };
+            return later && System.nanoTime() - untilNs < 0
+                    ? CompletableFuture.supplyAsync(
+                                    () -> again(once, error, untilNs),
+                                    CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS))
+                            .thenCompose(next -> next)
+                    : CompletableFuture.completedFuture(answer);
+        });
+    }
+}

@@ -1,0 +1,66 @@
+package io.barnabas.net.feature.share;
+
+import io.barnabas.net.feature.share.rules.ShareLedger;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.apache.kafka.common.message.ReadShareGroupStateResponseData.StateBatch;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/**
+ * Kafka's numbers for the delivery states of a share group's records, and a tagged field of our own beside them: the member
+ * that holds the records.
+ */
+public final class ShareStates {
+
+    /** The records wait for a member. */
+    public static final byte AVAILABLE = 0;
+
+    /** A member has acquired the records. */
+    public static final byte ACQUIRED = 1;
+
+    /** The records are processed. */
+    public static final byte ACKNOWLEDGED = 2;
+
+    /** The tag of the field with the member's id; clients that do not know the tag skip the field. */
+    private static final int MEMBER = 10_000;
+
+    /**
+     * Is added to the stored delivery count of rejected records that wait for their dead letters. The sum is above every delivery
+     * limit, so a count at the limit or above always means that the records are not delivered again.
+     */
+    static final int REJECTED = 1_000;
+
+    private ShareStates() {}
+
+    /** Returns how often the records were delivered. */
+    static int deliveries(StateBatch batch) {
+        return batch.deliveryCount() % REJECTED;
+    }
+
+    /** Returns delivered, unfinished records as a state batch, for the pages and tools that show a group's progress. */
+    public static StateBatch of(ShareLedger.UnderWay records) {
+        StateBatch batch = new StateBatch()
+                .setFirstOffset(records.firstOffset())
+                .setLastOffset(records.lastOffset())
+                .setDeliveryState(records.member().isPresent() ? ACQUIRED : AVAILABLE)
+                .setDeliveryCount((short) records.deliveries());
+        records.member()
+                .ifPresent(member -> batch.unknownTaggedFields()
+                        .add(new RawTaggedField(MEMBER, member.getBytes(StandardCharsets.UTF_8))));
+        return batch;
+    }
+
+    /** Whether the records are still to be finished. */
+    public static boolean isUnderWay(StateBatch batch) {
+        return batch.deliveryState() == AVAILABLE || batch.deliveryState() == ACQUIRED;
+    }
+
+    /** Reads the records back from a batch that {@link #of} has made. */
+    public static ShareLedger.UnderWay read(StateBatch batch) {
+        Optional<String> member = batch.unknownTaggedFields().stream()
+                .filter(field -> field.tag() == MEMBER)
+                .map(field -> new String(field.data(), StandardCharsets.UTF_8))
+                .findFirst();
+        return new ShareLedger.UnderWay(batch.firstOffset(), batch.lastOffset(), deliveries(batch), member);
+    }
+}

@@ -1,0 +1,541 @@
+package io.barnabas.net.feature.share;
+
+import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.PartitionReplica.OffsetQuery;
+import io.barnabas.log.PartitionReplica.Registration;
+import io.barnabas.log.ReadOutcome;
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.connection.SliceRecords;
+import io.barnabas.net.common.config.GroupConfigs;
+import io.barnabas.net.feature.share.rules.Acknowledgement;
+import io.barnabas.net.feature.share.rules.ShareLedger;
+import io.barnabas.net.feature.share.rules.ShareLedger.Demand;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.BaseRecords;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A share group's state in one partition, on the partition's leader, for as long as any member reads the partition here, or
+ * dead letters are unwritten.
+ *
+ * <pre>
+ *   opening --read, or begun--> open --fenced, or not written in time--> closed
+ *       `----------------------failed-------------------------------------^
+ * </pre>
+ *
+ * <p>A member's acknowledgements change the ledger at once, and are answered when the changed state is written at the
+ * coordinator. One write is under way at a time; acknowledgements that arrive meanwhile go into the next write together.
+ * When a write fails the partition is closed, and unwritten changes are lost: the next leader, or the next instance here,
+ * reads the state that is written.
+ */
+public final class SharedPartition {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SharedPartition.class);
+
+    private static final long LEAST_READ = 64 << 10;
+
+    private final Broker broker;
+    private final ProgressClient progress;
+    private final LetterQueue letters;
+    private final SharePlace place;
+    private final PartitionReplica replica;
+    private final ShareReader reader;
+    private final int leaderEpoch;
+    /** Called when the partition is closed. */
+    private final Consumer<SharedPartition> closing;
+
+    private final AtomicBoolean opening = new AtomicBoolean();
+
+    /** The error with which the partition was closed; {@code NONE} while it is usable. */
+    private volatile Errors closed = Errors.NONE;
+
+    /** All fields from here on are guarded by {@code this}. */
+    private Optional<ShareLedger> ledger = Optional.empty();
+
+    private int stateEpoch;
+    private final Set<String> members = new HashSet<>();
+
+    /** Fetches that found nothing, in the order in which they are woken, one by one. */
+    private final Deque<Waiter> waiters = new ArrayDeque<>();
+
+    /** Whether the log will call {@link #grown} when it has grown. */
+    private boolean watching;
+
+    private Optional<Registration> growth = Optional.empty();
+    /**
+     * The average size of the records last read. It limits the next read, since the headers of unwanted batches would be
+     * read in vain.
+     */
+    private long recordBytes = 1 << 10;
+
+    private boolean writing;
+
+    /** Acknowledgements to answer when the ledger's present state is written. */
+    private List<CompletableFuture<Errors>> unwritten = new ArrayList<>();
+    /** When the first of them arrived. */
+    private long unwrittenSinceNs;
+
+    SharedPartition(
+            Broker broker,
+            ProgressClient progress,
+            DeadLetters deadLetters,
+            SharePlace place,
+            PartitionReplica replica,
+            int leaderEpoch,
+            Consumer<SharedPartition> closing) {
+        this.broker = broker;
+        this.progress = progress;
+        this.letters = new LetterQueue(broker, deadLetters, place, replica, this::change);
+        this.place = place;
+        this.replica = replica;
+        this.reader = new ShareReader(replica, this::passOn);
+        this.leaderEpoch = leaderEpoch;
+        this.closing = closing;
+    }
+
+    public PartitionReplica replica() {
+        return replica;
+    }
+
+    int leaderEpoch() {
+        return leaderEpoch;
+    }
+
+    private ShareSettings settings() {
+        return ShareSettings.of(broker, place.group());
+    }
+
+    static long nowMs() {
+        return System.nanoTime() / 1_000_000;
+    }
+
+    /** Reads the group's state from the coordinator, on the first call only. */
+    void open() {
+        if (!opening.compareAndSet(false, true)) {
+            return;
+        }
+        progress.take(place, leaderEpoch)
+                .thenCompose(taken -> {
+                    if (taken.error() != Errors.NONE) {
+                        close(taken.error());
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    if (taken.startOffset() < 0 && !hasMembers()) {
+                        // The group's offsets were deleted after the search for unwritten dead letters had read them.
+                        close(Errors.SHARE_SESSION_NOT_FOUND);
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    return taken.startOffset() >= 0
+                            ? CompletableFuture.runAsync(() -> opened(taken, taken.startOffset()))
+                            : firstOffset().thenCompose(offset -> begin(taken, offset));
+                })
+                .exceptionally(error -> {
+                    LOG.warn("{} cannot be read", place, error);
+                    close(Errors.KAFKA_STORAGE_ERROR);
+                    return null;
+                });
+    }
+
+    private CompletableFuture<Long> firstOffset() {
+        ShareSettings settings = settings();
+        OffsetQuery query = switch (settings.reset()) {
+            case "earliest" -> new OffsetQuery.Earliest();
+            case "latest" -> new OffsetQuery.Latest();
+            default ->
+                new OffsetQuery.AtOrAfter(broker.nowMs()
+                        - Duration.parse(settings.reset().substring(GroupConfigs.BY_DURATION.length()))
+                                .toMillis());
+        };
+        long committed = replica.offsets().highWatermark();
+        if (!(query instanceof OffsetQuery.Earliest)
+                && !replica.knowsHighWatermark()
+                && replica.leadership().local()) {
+            // The start offset is stored for good, so it waits for the high watermark.
+            CompletableFuture<Void> moved = new CompletableFuture<>();
+            replica.whenAbove(committed, () -> moved.complete(null));
+            return moved.thenComposeAsync(_ -> firstOffset());
+        }
+        return replica.offsetFor(query)
+                .thenApply(found ->
+                        found.offset() >= 0 ? found.offset() : replica.offsets().highWatermark());
+    }
+
+    /** Writes the start offset before anything is delivered, so that no other leader begins at another offset. */
+    private CompletableFuture<Void> begin(ProgressClient.Taken taken, long startOffset) {
+        return progress.write(place, System.nanoTime(), taken.stateEpoch(), leaderEpoch, startOffset, List.of())
+                .thenAccept(error -> {
+                    if (error == Errors.NONE) {
+                        opened(taken, startOffset);
+                    } else {
+                        close(error);
+                    }
+                });
+    }
+
+    private synchronized void opened(ProgressClient.Taken taken, long startOffset) {
+        if (closed != Errors.NONE) {
+            return;
+        }
+        stateEpoch = taken.stateEpoch();
+        ledger = Optional.of(
+                new ShareLedger(startOffset, taken.known(), settings().limits()));
+        if (!ledger.get().givenUp().isEmpty()) {
+            save(new CompletableFuture<>());
+        }
+        wakeAll();
+        closeIfUnused();
+    }
+
+    /** Adds a member that reads here; returns false when the partition is closed. */
+    synchronized boolean join(String member) {
+        return closed == Errors.NONE && members.add(member);
+    }
+
+    /** Removes a member; the records that it holds become available to others. */
+    synchronized void leave(String member) {
+        members.remove(member);
+        if (ledger.isPresent() && ledger.get().release(member, settings().limits())) {
+            save(new CompletableFuture<>());
+        }
+        passOn();
+        closeIfUnused();
+    }
+
+    private synchronized boolean hasMembers() {
+        return !members.isEmpty();
+    }
+
+    private void closeIfUnused() {
+        if (members.isEmpty() && !writing && !letters.isBusy()) {
+            close(Errors.SHARE_SESSION_NOT_FOUND);
+        }
+    }
+
+    /** Whether the partition is open or opening; once it is closed, another instance has to take its place. */
+    boolean isUsable() {
+        return closed == Errors.NONE;
+    }
+
+    /** The result of {@link #acquire}. */
+    public sealed interface Found {
+        /** Records that the member has acquired. */
+        record Records(BaseRecords records, List<ShareLedger.Acquired> acquired) implements Found {}
+
+        /**
+         * No records are available now.
+         *
+         * @param changeMs in how many milliseconds there may be some, although no member does anything
+         */
+        record Nothing(OptionalLong changeMs) implements Found {}
+
+        /** The partition cannot be read here, or not now. */
+        record Failed(Errors error) implements Found {}
+    }
+
+    /** Acquires records for a member, at most {@code maxBytes} unless the first batch alone is larger. */
+    public synchronized Found acquire(String member, Demand demand, int maxBytes) {
+        if (closed != Errors.NONE) {
+            return new Found.Failed(closed);
+        } else if (ledger.isEmpty()) {
+            return new Found.Nothing(OptionalLong.empty());
+        }
+        ShareLedger open = ledger.get();
+        ShareSettings settings = settings();
+        if (open.expire(settings.limits(), nowMs())) {
+            save(new CompletableFuture<>());
+        }
+        open.trim(replica.offsets().logStartOffset());
+        OptionalLong next = open.nextOffset(settings.limits(), nowMs());
+        while (next.isPresent()) {
+            long from = next.getAsLong();
+            Found found = read(member, demand, maxBytes, from, settings);
+            next = open.nextOffset(settings.limits(), nowMs());
+            // The batches read held nothing for members and were skipped: there may be records behind them.
+            boolean movedOn = next.isPresent() && next.getAsLong() != from;
+            if (!(found instanceof Found.Nothing) || !movedOn) {
+                return found;
+            }
+        }
+        return nothing();
+    }
+
+    private Found nothing() {
+        long nowMs = nowMs();
+        OptionalLong atMs = ledger.orElseThrow().nextChangeMs(nowMs);
+        return new Found.Nothing(atMs.isEmpty() ? atMs : OptionalLong.of(Math.max(1, atMs.getAsLong() - nowMs)));
+    }
+
+    private Found read(String member, Demand demand, int maxBytes, long from, ShareSettings settings) {
+        int enough = (int) Math.min(maxBytes, Math.max(LEAST_READ, recordBytes * demand.records()));
+        Optional<ReadOutcome> outcome = reader.read(from, enough, settings.isolation());
+        if (outcome.isEmpty()) {
+            return nothing();
+        }
+        return switch (outcome.get()) {
+            case ReadOutcome.OutOfRange out -> nothing();
+            case ReadOutcome.Loading loading -> nothing();
+            case ReadOutcome.Unavailable gone -> new Found.Failed(Errors.KAFKA_STORAGE_ERROR);
+            case ReadOutcome.Records records
+            when records.records().sizeInBytes() == 0 -> {
+                records.records().release();
+                yield nothing();
+            }
+            case ReadOutcome.Records records -> {
+                boolean given = false;
+                try {
+                    List<BatchHeader> headers = records.records().headers();
+                    long count =
+                            headers.getLast().lastOffset() - headers.getFirst().baseOffset() + 1;
+                    recordBytes = records.records().sizeInBytes() / count + 1;
+                    List<ShareLedger.ReadBatch> batches = within(maxBytes, headers).stream()
+                            .map(header -> new ShareLedger.ReadBatch(
+                                    header.baseOffset(),
+                                    header.lastOffset(),
+                                    !header.isControl() && !isAborted(header, records.aborted())))
+                            .toList();
+                    List<ShareLedger.Acquired> acquired =
+                            ledger.orElseThrow().acquire(member, from, batches, demand, settings.limits(), nowMs());
+                    given = !acquired.isEmpty();
+                    yield given ? new Found.Records(part(records, headers, acquired), acquired) : nothing();
+                } catch (IOException e) {
+                    LOG.warn("{} cannot be read at offset {}", place, from, e);
+                    yield new Found.Failed(Errors.KAFKA_STORAGE_ERROR);
+                } finally {
+                    if (!given) {
+                        records.records().release();
+                    }
+                }
+            }
+        };
+    }
+
+    /** Returns the first batches that fit into a number of bytes, and at least one. */
+    private static List<BatchHeader> within(int maxBytes, List<BatchHeader> headers) {
+        int count = 1;
+        for (long bytes = headers.getFirst().sizeInBytes(); count < headers.size(); count++) {
+            bytes += headers.get(count).sizeInBytes();
+            if (bytes > maxBytes) {
+                break;
+            }
+        }
+        return headers.subList(0, count);
+    }
+
+    private static boolean isAborted(BatchHeader batch, List<AbortedTransaction> aborted) {
+        return batch.isTransactional()
+                && aborted.stream()
+                        .anyMatch(one -> one.producerId() == batch.producerId()
+                                && one.firstOffset() <= batch.baseOffset()
+                                && batch.baseOffset() <= one.lastOffset());
+    }
+
+    /** Returns the batches that hold the acquired records; the client leaves out the other records in them. */
+    private static BaseRecords part(
+            ReadOutcome.Records records, List<BatchHeader> headers, List<ShareLedger.Acquired> acquired) {
+        int skipped = 0;
+        int size = 0;
+        for (BatchHeader header : headers) {
+            if (header.lastOffset() < acquired.getFirst().firstOffset()) {
+                skipped += header.sizeInBytes();
+            } else if (header.baseOffset() <= acquired.getLast().lastOffset()) {
+                size += header.sizeInBytes();
+            }
+        }
+        return new SliceRecords(records.records(), skipped, size);
+    }
+
+    /**
+     * A share group's state in the partition at one moment.
+     *
+     * @param startOffset every record below is processed
+     */
+    public record View(int stateEpoch, long startOffset, List<ShareLedger.UnderWay> underWay) {}
+
+    /** Returns the state, for pages and tools that show it; empty while it is not known here. */
+    public synchronized Optional<View> view() {
+        return closed == Errors.NONE
+                ? ledger.map(open -> new View(stateEpoch, open.startOffset(), open.underWay()))
+                : Optional.empty();
+    }
+
+    /** Applies a member's acknowledgements; the result completes when they are written at the coordinator. */
+    public synchronized CompletableFuture<Errors> acknowledge(String member, List<Acknowledgement> said) {
+        if (closed != Errors.NONE || ledger.isEmpty()) {
+            return CompletableFuture.completedFuture(closed == Errors.NONE ? Errors.INVALID_RECORD_STATE : closed);
+        }
+        ShareSettings settings = settings();
+        boolean renews = said.stream().anyMatch(one -> one.kind() == Acknowledgement.Kind.RENEW);
+        if (renews && !settings.mayRenew()) {
+            return CompletableFuture.completedFuture(Errors.INVALID_RECORD_STATE);
+        }
+        boolean expired = ledger.get().expire(settings.limits(), nowMs());
+        ledger.get().trim(replica.offsets().logStartOffset());
+        Optional<ShareLedger.Refusal> refusal = ledger.get().acknowledge(member, said, settings.limits(), nowMs());
+        if (refusal.isPresent() && !expired) {
+            return CompletableFuture.completedFuture(of(refusal.get()));
+        }
+        CompletableFuture<Errors> answer = new CompletableFuture<>();
+        save(answer);
+        passOn();
+        return refusal.isPresent() ? CompletableFuture.completedFuture(of(refusal.get())) : answer;
+    }
+
+    private static Errors of(ShareLedger.Refusal refusal) {
+        return switch (refusal) {
+            case UNKNOWN_RECORDS -> Errors.INVALID_REQUEST;
+            case NOT_HELD -> Errors.INVALID_RECORD_STATE;
+        };
+    }
+
+    private void save(CompletableFuture<Errors> answer) {
+        letters.advance(ledger.orElseThrow());
+        if (unwritten.isEmpty()) {
+            unwrittenSinceNs = System.nanoTime();
+        }
+        unwritten.add(answer);
+        if (!writing) {
+            write();
+        }
+    }
+
+    /** Applies a step of the dead letters. Saving the state closes the partition if another leader has taken over. */
+    private synchronized void change(Runnable step) {
+        if (closed == Errors.NONE) {
+            step.run();
+            save(new CompletableFuture<>());
+            passOn();
+        }
+    }
+
+    private void write() {
+        writing = true;
+        List<CompletableFuture<Errors>> answers = unwritten;
+        unwritten = new ArrayList<>();
+        ShareLedger open = ledger.orElseThrow();
+        progress.write(place, unwrittenSinceNs, stateEpoch, leaderEpoch, open.startOffset(), open.known())
+                .thenAccept(error -> written(error, answers));
+    }
+
+    private void written(Errors error, List<CompletableFuture<Errors>> answers) {
+        synchronized (this) {
+            writing = false;
+            if (error != Errors.NONE) {
+                close(error);
+            } else if (!unwritten.isEmpty()) {
+                write();
+            } else {
+                closeIfUnused();
+            }
+        }
+        answers.forEach(answer -> answer.complete(told(error)));
+    }
+
+    /**
+     * Maps an error to one that clients of the partition's leader know. Whatever fails behind the leader, the client looks
+     * up the leader and tries again. The Java share consumer's {@code poll} throws for a code that it does not expect of a
+     * partition, such as those of coordinators and sessions; that is right only when the group is gone.
+     */
+    static Errors told(Errors error) {
+        return switch (error) {
+            case NONE, GROUP_ID_NOT_FOUND, UNKNOWN_TOPIC_OR_PARTITION -> error;
+            default -> Errors.NOT_LEADER_OR_FOLLOWER;
+        };
+    }
+
+    /** Closes the partition: waiting fetches are woken, unwritten acknowledgements fail. */
+    void close(Errors why) {
+        List<CompletableFuture<Errors>> lost;
+        synchronized (this) {
+            if (closed != Errors.NONE) {
+                return;
+            }
+            closed = told(why);
+            lost = unwritten;
+            unwritten = new ArrayList<>();
+            growth.ifPresent(Registration::close);
+            reader.close();
+            letters.close();
+            wakeAll();
+        }
+        LOG.debug("{} is closed: {}", place, why);
+        closing.accept(this);
+        lost.forEach(answer -> answer.complete(told(why)));
+    }
+
+    /** A fetch that waits for records. */
+    private record Waiter(Runnable wake) {}
+
+    /**
+     * Calls {@code wake} once, soon after there may be something to {@link #acquire}. The caller has to call {@link #passOn}
+     * after it was woken, and after it has closed the registration.
+     */
+    public synchronized Registration await(Runnable wake) {
+        Waiter waiter = new Waiter(wake);
+        waiters.add(waiter);
+        passOn();
+        return () -> {
+            synchronized (this) {
+                waiters.remove(waiter);
+            }
+        };
+    }
+
+    /** Whether a fetch waits for records. */
+    public synchronized boolean isAwaited() {
+        return !waiters.isEmpty();
+    }
+
+    /** Wakes the fetch that has waited longest, if there are records for it. */
+    public synchronized void passOn() {
+        if (waiters.isEmpty()) {
+            return;
+        }
+        if (closed != Errors.NONE || !replica.leadership().local()) {
+            wakeAll();
+            return;
+        }
+        if (ledger.isEmpty() || reader.isWaiting()) {
+            return;
+        }
+        ShareSettings settings = settings();
+        OptionalLong next = ledger.get().nextOffset(settings.limits(), nowMs());
+        if (next.isEmpty()) {
+            return;
+        }
+        if (next.getAsLong() < replica.offsets().limit(settings.isolation())) {
+            waiters.poll().wake().run();
+        } else if (!watching) {
+            watching = true;
+            // On another thread, so that the log does not wait for a fetch that holds this lock.
+            growth = Optional.of(replica.whenAbove(
+                    next.getAsLong(), settings.isolation(), () -> CompletableFuture.runAsync(this::grown)));
+        }
+    }
+
+    private synchronized void grown() {
+        watching = false;
+        passOn();
+    }
+
+    private void wakeAll() {
+        List<Waiter> all = List.copyOf(waiters);
+        waiters.clear();
+        all.forEach(waiter -> waiter.wake().run());
+    }
+}

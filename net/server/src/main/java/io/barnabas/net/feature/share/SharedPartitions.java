@@ -1,0 +1,50 @@
+package io.barnabas.net.feature.share;
+
+import io.barnabas.log.PartitionReplica;
+import io.barnabas.net.broker.Broker;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.protocol.Errors;
+
+/** The partitions led by this node that share groups read. */
+final class SharedPartitions {
+
+    private final Broker broker;
+    private final ProgressClient progress;
+    private final DeadLetters deadLetters;
+    private final Map<SharePlace, SharedPartition> partitions = new ConcurrentHashMap<>();
+
+    SharedPartitions(Broker broker) {
+        this.broker = broker;
+        this.progress = new ProgressClient(broker);
+        this.deadLetters = new DeadLetters(broker);
+    }
+
+    /** Returns a share group's state in a partition that the group's members read here. */
+    Optional<SharedPartition.View> view(SharePlace place) {
+        return Optional.ofNullable(partitions.get(place)).flatMap(SharedPartition::view);
+    }
+
+    /** Returns the usable instance for that leader epoch; creates one when there is none. */
+    SharedPartition of(SharePlace place, PartitionReplica replica, int leaderEpoch) {
+        SharedPartition known = partitions.get(place);
+        if (known != null && known.leaderEpoch() < leaderEpoch) {
+            known.close(Errors.NOT_LEADER_OR_FOLLOWER);
+        }
+        SharedPartition current = partitions.compute(
+                place,
+                (key, before) -> before != null && before.isUsable()
+                        ? before
+                        : new SharedPartition(
+                                broker,
+                                progress,
+                                deadLetters,
+                                place,
+                                replica,
+                                leaderEpoch,
+                                closed -> partitions.remove(place, closed)));
+        current.open();
+        return current;
+    }
+}

@@ -1,0 +1,138 @@
+package io.barnabas.net.feature.share.page;
+
+import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.Causes;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.http.PageRequest;
+import io.barnabas.net.broker.http.Questions;
+import io.barnabas.net.broker.http.RefusedException;
+import io.barnabas.net.broker.http.UserQuotas;
+import io.barnabas.net.broker.recordio.OutgoingBatch;
+import io.barnabas.net.broker.recordio.RecordWriter;
+import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.broker.security.quota.QuotaKey;
+import io.barnabas.net.feature.share.rules.Redrive;
+import io.barnabas.net.feature.share.rules.Redrive.Letter;
+import io.barnabas.net.feature.share.rules.SentHome;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+
+/** Reads and writes for a redrive that an HTTP request has started, with the permissions and quotas of its user. */
+record HttpRedrive(
+        Broker broker, UserQuotas quotas, PageRequest visit, Access access, String group, DeadLetterQueue queue)
+        implements Redrive.Cluster<RefusedException> {
+
+    @Override
+    public Set<TopicPartition> groupPartitions() throws RefusedException {
+        try {
+            return QueuePage.topics(new Questions(broker), visit, group).stream()
+                    .flatMap(topic -> topic.partitions().stream()
+                            .map(partition -> new TopicPartition(topic.topicName(), partition.partitionIndex())))
+                    .collect(Collectors.toSet());
+        } catch (InterruptedException e) {
+            throw stopping();
+        }
+    }
+
+    @Override
+    public Optional<SimpleRecord> original(TopicPartition source, long offset)
+            throws RefusedException, Redrive.TooLargeException {
+        require(Operation.READ, "read", source);
+        try {
+            return queue.original(topic(source), source.partition(), offset);
+        } catch (IOException e) {
+            throw new RefusedException(503, Causes.message(e));
+        }
+    }
+
+    @Override
+    public void requirePermissions(Collection<TopicPartition> destinations) throws RefusedException {
+        for (TopicPartition destination : destinations) {
+            require(Operation.WRITE, "write to", destination);
+        }
+    }
+
+    @Override
+    public Map<Letter, String> write(List<Letter> letters) throws RefusedException {
+        Map<Letter, String> rejections = new HashMap<>();
+        for (List<Letter> rest : letters.stream()
+                .collect(Collectors.groupingBy(Letter::destination))
+                .values()) {
+            TopicPartition destination = rest.getFirst().destination();
+            while (!rest.isEmpty()) {
+                OutgoingBatch batch = new RecordWriter(broker).batchFor(topic(destination));
+                List<Letter> taken = rest.stream()
+                        .takeWhile(letter -> batch.add(stamped(letter.record())))
+                        .toList();
+                write(destination, batch.build())
+                        .ifPresent(reason -> taken.forEach(letter -> rejections.put(letter, reason)));
+                rest = rest.subList(taken.size(), rest.size());
+            }
+        }
+        return rejections;
+    }
+
+    private SimpleRecord stamped(SimpleRecord record) {
+        return new SimpleRecord(broker.nowMs(), record.key(), record.value(), record.headers());
+    }
+
+    /** Returns why the batch was rejected; empty if it was written. */
+    private Optional<String> write(TopicPartition destination, MemoryRecords batch) throws RefusedException {
+        try {
+            quotas.throttle(visit, QuotaKey.CONSUMED, batch.sizeInBytes());
+            quotas.throttle(visit, QuotaKey.PRODUCED, batch.sizeInBytes());
+            return Questions.await(new RecordWriter(broker)
+                    .write(Optional.of(Questions.visitor(visit)), topic(destination), destination.partition(), batch)
+                    .thenApply(_ -> Optional.<String>empty())
+                    .exceptionallyCompose(failure -> RecordWriter.isRefusal(failure)
+                            ? CompletableFuture.completedFuture(Optional.of(Causes.message(failure)))
+                            : CompletableFuture.failedFuture(failure)));
+        } catch (InterruptedException e) {
+            throw stopping();
+        }
+    }
+
+    @Override
+    public SentHome progress(int partition) {
+        return queue.progress(partition);
+    }
+
+    @Override
+    public void commit() throws RefusedException {
+        try {
+            queue.commit();
+        } catch (InterruptedException e) {
+            throw stopping();
+        }
+    }
+
+    private void require(Operation operation, String verb, TopicPartition partition) throws RefusedException {
+        if (!access.allowsTopic(operation, partition.topic())) {
+            throw new RefusedException(
+                    403, visit.principal() + " may not " + verb + " topic '" + partition.topic() + "'");
+        }
+    }
+
+    private TopicInfo topic(TopicPartition partition) throws RefusedException {
+        return broker.quorum()
+                .image()
+                .topic(partition.topic())
+                .orElseThrow(() -> new RefusedException(409, "there is no topic '" + partition.topic() + "'"));
+    }
+
+    private static RefusedException stopping() {
+        Thread.currentThread().interrupt();
+        return new RefusedException(503, "the node is stopping");
+    }
+}

@@ -1,0 +1,155 @@
+package io.barnabas.net.feature.share.page;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.metadata.rules.group.GroupRequest;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.http.Page;
+import io.barnabas.net.broker.http.PageRequest;
+import io.barnabas.net.broker.http.Questions;
+import io.barnabas.net.broker.http.RefusedException;
+import io.barnabas.net.broker.http.Reply;
+import io.barnabas.net.broker.recordio.PartitionReader;
+import io.barnabas.net.broker.recordio.RecordReader;
+import io.barnabas.net.feature.share.ShareStates;
+import io.barnabas.net.feature.share.rules.ShareLedger;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponsePartition;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
+import org.apache.kafka.common.message.ReadShareGroupStateRequestData;
+import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
+
+/**
+ * Shows the progress of a share group: for each partition the start offset, the lag, the timestamp of the oldest record,
+ * and which members have acquired which records.
+ */
+public final class QueuePage implements Page {
+
+    public static final String PATH = "/api/v1/queue";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final short OFFSETS_VERSION = 1;
+    private static final short STATE_VERSION = 0;
+
+    private final Broker broker;
+    private final Questions questions;
+
+    public QueuePage(Broker broker) {
+        this.broker = broker;
+        this.questions = new Questions(broker);
+    }
+
+    @Override
+    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
+        String group =
+                visit.query("group").orElseThrow(() -> new RefusedException(400, "specify a group: ?group=NAME"));
+        var topics = topics(questions, visit, group);
+        var underWay = underWay(visit, group, topics);
+        List<Map<String, Object>> partitions = new ArrayList<>();
+        for (DescribeShareGroupOffsetsResponseTopic topic : topics) {
+            for (DescribeShareGroupOffsetsResponsePartition partition : topic.partitions()) {
+                Map<String, Object> shown = new LinkedHashMap<>();
+                shown.put("topic", topic.topicName());
+                shown.put("partition", partition.partitionIndex());
+                shown.put("start", partition.startOffset());
+                shown.put("lag", partition.lag());
+                shown.put(
+                        "oldestMs",
+                        partition.lag() > 0 ? timestamp(topic, partition).orElse(null) : null);
+                shown.put(
+                        "underWay",
+                        underWay.getOrDefault(Map.entry(topic.topicId(), partition.partitionIndex()), List.of()));
+                partitions.add(shown);
+            }
+        }
+        return Reply.json(JSON.writeValueAsString(Map.of("partitions", partitions)));
+    }
+
+    /** Returns the offsets of a share group in the topics that the user may describe. */
+    static List<DescribeShareGroupOffsetsResponseTopic> topics(Questions questions, PageRequest visit, String group)
+            throws RefusedException, InterruptedException {
+        var described = ((DescribeShareGroupOffsetsResponseData) questions.askCoordinator(
+                        visit,
+                        group,
+                        OFFSETS_VERSION,
+                        new DescribeShareGroupOffsetsRequestData()
+                                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
+                                        .setGroupId(group)
+                                        .setTopics(null)))))
+                .groups()
+                .getFirst();
+        if (described.errorCode() != 0) {
+            throw new RefusedException(409, described.errorMessage());
+        }
+        return described.topics();
+    }
+
+    /** Returns when the first unfinished record was written; empty when that cannot be read now. */
+    private Optional<Long> timestamp(
+            DescribeShareGroupOffsetsResponseTopic topic, DescribeShareGroupOffsetsResponsePartition partition) {
+        Optional<TopicInfo> known = broker.quorum().image().topic(topic.topicName());
+        if (known.isEmpty()) {
+            return Optional.empty();
+        }
+        PartitionReader reader = PartitionReader.of(broker, known.get(), partition.partitionIndex());
+        try {
+            List<Long> first = new ArrayList<>();
+            new RecordReader(reader, broker.recordMemory(), 1, 0)
+                    .readAll(partition.startOffset(), Long.MAX_VALUE, record -> {
+                        first.add(record.timestamp());
+                        return false;
+                    });
+            return first.stream().findFirst();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the delivered and unfinished records by topic and partition, with one request for all. */
+    private Map<Map.Entry<Uuid, Integer>, List<Map<String, Object>>> underWay(
+            PageRequest visit, String group, List<DescribeShareGroupOffsetsResponseTopic> topics)
+            throws RefusedException, InterruptedException {
+        var request = new ReadShareGroupStateRequestData()
+                .setGroupId(group)
+                .setTopics(topics.stream()
+                        .map(topic -> new ReadShareGroupStateRequestData.ReadStateData()
+                                .setTopicId(topic.topicId())
+                                .setPartitions(topic.partitions().stream()
+                                        .map(partition -> new ReadShareGroupStateRequestData.PartitionData()
+                                                .setPartition(partition.partitionIndex())
+                                                .setLeaderEpoch(GroupRequest.NO_LEADER))
+                                        .toList()))
+                        .toList());
+        var states = (ReadShareGroupStateResponseData) questions.askCoordinator(visit, group, STATE_VERSION, request);
+        Map<Map.Entry<Uuid, Integer>, List<Map<String, Object>>> underWay = new HashMap<>();
+        states.results()
+                .forEach(topic -> topic.partitions()
+                        .forEach(partition -> underWay.put(
+                                Map.entry(topic.topicId(), partition.partition()),
+                                partition.stateBatches().stream()
+                                        .filter(ShareStates::isUnderWay)
+                                        .map(ShareStates::read)
+                                        .map(QueuePage::shown)
+                                        .toList())));
+        return underWay;
+    }
+
+    private static Map<String, Object> shown(ShareLedger.UnderWay records) {
+        Map<String, Object> shown = new LinkedHashMap<>();
+        shown.put("first", records.firstOffset());
+        shown.put("last", records.lastOffset());
+        shown.put("deliveries", records.deliveries());
+        shown.put("member", records.member().orElse(null));
+        return shown;
+    }
+}

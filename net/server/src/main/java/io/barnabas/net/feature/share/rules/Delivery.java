@@ -1,0 +1,31 @@
+package io.barnabas.net.feature.share.rules;
+
+/**
+ * The delivery state of a record in a share group.
+ *
+ * <pre>
+ *            acquired              acknowledged, a gap
+ *   Waiting ----------> Held ------------------------------> Done
+ *      ^                 | |   rejected, or given up after        ^
+ *      |   released, or  | |   too many deliveries                |
+ *      +---- too late ---+ +--------------------------> Leaving --+
+ *                                                            dead letter written, if any
+ * </pre>
+ */
+sealed interface Delivery {
+
+    /** How often the record was delivered so far. */
+    int deliveries();
+
+    /** The record is to be delivered again, from {@code fromMs} on. */
+    record Waiting(int deliveries, long fromMs) implements Delivery {}
+
+    /** A member holds the record, and has until {@code untilMs} to finish it. */
+    record Held(int deliveries, String member, long untilMs) implements Delivery {}
+
+    /** The record will not be delivered again; it may have to be written to the dead letter topic first. */
+    record Leaving(int deliveries, GivenUp.Reason reason) implements Delivery {}
+
+    /** The record is finished. */
+    record Done(int deliveries) implements Delivery {}
+}

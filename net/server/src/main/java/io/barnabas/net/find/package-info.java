@@ -1,9 +1,0 @@
-/**
- * The search for records by key or header. {@link io.barnabas.net.find.FindRequests} takes a client's request on any node, asks
- * the leaders of the topic's partitions, and merges their answers. On a leader, {@link io.barnabas.net.find.LeaderSearches} runs a
- * {@link io.barnabas.net.find.PartitionSearch} for each partition.
- */
-@NullMarked
-package io.barnabas.net.find;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The rules of the health verdict. {@code PartitionRule} decides from the reports of a partition's
- * replicas whether it can commit, and {@link io.barnabas.net.health.rules.HealthRule} makes the findings of the whole cluster.
- */
-@NullMarked
-package io.barnabas.net.health.rules;
-
-import org.jspecify.annotations.NullMarked;

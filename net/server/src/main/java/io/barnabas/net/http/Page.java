@@ -1,9 +1,0 @@
-package io.barnabas.net.http;
-
-import java.io.IOException;
-
-/** Answers requests of one kind, on a thread that may block. */
-@FunctionalInterface
-interface Page {
-    Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException;
-}

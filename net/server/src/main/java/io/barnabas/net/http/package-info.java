@@ -1,5 +1,0 @@
-/** The HTTP server of a node: its health, its metrics, the console and the API that the console uses. */
-@NullMarked
-package io.barnabas.net.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Makes the old cluster follow the new primary after a failover. It runs on the old cluster, on the leader of its metadata quorum.
- * {@link io.barnabas.net.link.reverse.ReverseRequests} answers the command, and {@link io.barnabas.net.link.reverse.Reverser} does
- * the work for each link that is reversing.
- */
-@NullMarked
-package io.barnabas.net.link.reverse;
-
-import org.jspecify.annotations.NullMarked;

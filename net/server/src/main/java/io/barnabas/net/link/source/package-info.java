@@ -1,5 +1,0 @@
-/** Clients for the source cluster of a link, the settings that they may have, and their failures in words. */
-@NullMarked
-package io.barnabas.net.link.source;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The status of links. {@link io.barnabas.net.link.status.LinkSurvey} asks all nodes for their reports, the package
- * {@code rules} turns them into one status for each link, and {@link io.barnabas.net.link.status.LinkCheckpoints} stores a
- * summary in the metadata.
- */
-@NullMarked
-package io.barnabas.net.link.status;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The documents of {@code docs/} as a site that needs nothing beside itself. */
-@NullMarked
-package io.barnabas.net.manual;
-
-import org.jspecify.annotations.NullMarked;

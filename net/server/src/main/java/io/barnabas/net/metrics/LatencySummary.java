@@ -1,8 +1,0 @@
-package io.barnabas.net.metrics;
-
-/**
- * The recent latencies of one kind of work.
- *
- * @param name a request of the Kafka protocol, {@code fsync} or {@code replication}
- */
-public record LatencySummary(String name, long count, double medianMs, double p99Ms) {}

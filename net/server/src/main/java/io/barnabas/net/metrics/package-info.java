@@ -1,5 +1,0 @@
-/** The metrics of a node, by the names that dashboards for Kafka use. */
-@NullMarked
-package io.barnabas.net.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Share groups on the leaders of the partitions that they read (KIP-932): which member holds which records and until when,
- * and the state that is written at the groups' coordinators.
- */
-@NullMarked
-package io.barnabas.net.share;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,269 @@
+package io.barnabas.net.feature.backup.read;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.store.ArchivedObjectException;
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.log.tier.RemoteBytes;
+import io.barnabas.log.tier.StoredPartition;
+import io.barnabas.log.tier.rules.Manifest;
+import io.barnabas.log.tier.rules.RemoteIndex;
+import io.barnabas.log.tier.rules.SegmentName;
+import io.barnabas.net.broker.objectstore.StorageUrl;
+import io.barnabas.net.feature.copy.batch.CopiedBatches;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.zip.CRC32C;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PartitionBackupTest {
+
+    private static final long TIME_MS = 1_000;
+
+    @TempDir
+    private Path root;
+
+    private ObjectStore store;
+    private StoredPartition stored;
+    private Manifest manifest = Manifest.empty(0);
+
+    @BeforeEach
+    void open() {
+        store = StorageUrl.parse(root.toString()).open();
+        stored = StoredPartition.of(store, "t/", 0);
+    }
+
+    /** Uploads and lists a segment with one batch for each offset; timestamps grow with the offsets. */
+    private SegmentName upload(long from, long to, long highWatermark) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        RemoteIndex.Builder index = new RemoteIndex.Builder(List.of());
+        for (long offset = from; offset < to; offset++) {
+            ByteBuffer batch = MemoryRecords.withRecords(
+                            offset, Compression.NONE, 0, new SimpleRecord(TIME_MS + offset, new byte[1]))
+                    .buffer();
+            index.add(BatchHeader.parse(batch, 0), batch, TIME_MS + offset);
+            bytes.write(batch.array(), 0, batch.limit());
+        }
+        bytes.write(RemoteBytes.of(index.build()));
+        SegmentName name = new SegmentName(from, to, 0, manifest.stamp().revision());
+        store.put(stored.directory() + name, ObjectStore.Content.of(bytes.toByteArray()));
+        manifest = manifest.with(
+                        stored.describe(name, bytes.size()).orElseThrow().segment(), List.of())
+                .stamped(0, TIME_MS + highWatermark, highWatermark, false);
+        Files.write(root.resolve(stored.directory() + "manifest"), RemoteBytes.of(manifest));
+        return name;
+    }
+
+    private static List<Long> offsets(PartitionBackup.Reader reader) throws IOException {
+        List<Long> offsets = new ArrayList<>();
+        for (Optional<CopiedBatches> next = reader.next(); next.isPresent(); next = reader.next()) {
+            MemoryRecords.readableRecords(next.get().batches())
+                    .records()
+                    .forEach(record -> offsets.add(record.offset()));
+        }
+        return offsets;
+    }
+
+    @Test
+    void objectsThatAreMergedAwayMeanwhileAreReadFromTheirSuccessor() throws IOException {
+        List<SegmentName> small = List.of(upload(0, 2, 2), upload(2, 4, 4));
+        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+        PartitionBackup.Reader reader = backup.reader(0);
+        assertThat(reader.next().orElseThrow().endOffset()).isEqualTo(2);
+
+        upload(0, 6, 6);
+        store.delete(small.stream().map(name -> stored.directory() + name).toList());
+
+        assertThat(offsets(reader)).containsExactly(2L, 3L);
+        assertThat(backup.gaps()).isEmpty();
+    }
+
+    @Test
+    void offsetsKnownToHaveExistedAreMissingUnlessTheTimeIsEarlier() throws IOException {
+        upload(0, 4, 6);
+
+        assertThat(new PartitionBackup(stored, OptionalLong.empty(), 5, false).gaps())
+                .containsExactly(new Gap(4, 6, false, "not uploaded"));
+        assertThat(new PartitionBackup(stored, OptionalLong.empty(), 9, false).gaps())
+                .containsExactly(new Gap(4, 9, false, "not uploaded"));
+        PartitionBackup earlier = new PartitionBackup(stored, OptionalLong.of(TIME_MS + 2), 0, false);
+        assertThat(earlier.gaps()).isEmpty();
+        assertThat(offsets(earlier.reader(1))).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void withoutAManifestOverlappingObjectsYieldEachRecordOnce() throws IOException {
+        upload(0, 5, 5);
+        upload(1, 3, 5);
+        upload(6, 7, 7);
+        store.delete(List.of(stored.directory() + "manifest"));
+
+        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+
+        assertThat(backup.isRebuilt()).isTrue();
+        assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L, 4L, 6L);
+        assertThat(backup.gaps()).containsExactly(new Gap(5, 6, true, "no object contains these records"));
+    }
+
+    @Test
+    void objectsFillTheHolesOfAManifestAndContinueItsEnd() throws IOException {
+        SegmentName first = upload(0, 2, 2);
+        upload(2, 4, 4);
+        Manifest old = manifest.without(segment -> segment.name().equals(first));
+        upload(4, 6, 6);
+        Files.write(root.resolve(stored.directory() + "manifest"), RemoteBytes.of(old));
+
+        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 6, false);
+
+        assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
+        assertThat(backup.gaps()).isEmpty();
+        assertThat(backup.usesUnlistedObjects()).isTrue();
+    }
+
+    @Test
+    void aLostObjectIsReplacedByTheOnesThatItWasMergedFrom() throws IOException {
+        upload(0, 2, 2);
+        upload(2, 4, 4);
+        SegmentName merged = upload(0, 5, 5);
+        store.delete(List.of(stored.directory() + merged));
+
+        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 5, false);
+
+        assertThat(offsets(backup.reader(0))).containsExactly(0L, 1L, 2L, 3L);
+        assertThat(backup.gaps()).containsExactly(new Gap(4, 5, true, stored.directory() + merged + " is missing"));
+    }
+
+    @Test
+    void recordsThatARecoveryHasAbandonedDoNotContinueTheLog() throws IOException {
+        upload(0, 2, 2);
+        upload(2, 4, 4);
+        upload(2, 6, 6);
+        Manifest recovered = manifest.abandonedFrom(2, 5_000).stamped(1, 5_000, 2, false);
+        Files.write(root.resolve(stored.directory() + "manifest"), RemoteBytes.of(recovered));
+
+        assertThat(offsets(new PartitionBackup(stored, OptionalLong.empty(), 0, false).reader(0)))
+                .containsExactly(0L, 1L);
+    }
+
+    @Test
+    void withoutAManifestOffsetsBeforeAndAfterTheObjectsAreLost() throws IOException {
+        upload(2, 4, 4);
+        store.delete(List.of(stored.directory() + "manifest"));
+
+        assertThat(new PartitionBackup(stored, OptionalLong.empty(), 6, false).gaps())
+                .extracting(Gap::from, Gap::to, Gap::isLoss)
+                .containsExactly(tuple(0L, 2L, true), tuple(4L, 6L, true));
+    }
+
+    @Test
+    void aChunkThatDoesNotConsistOfWholeBatchesIsLost() throws IOException {
+        // The first is shorter than a header, and the header of the second has the size 0.
+        for (ByteBuffer chunk :
+                List.of(ByteBuffer.allocate(10), ByteBuffer.allocate(100).putInt(8, -12))) {
+            CRC32C crc = new CRC32C();
+            crc.update(chunk.array());
+            uploadWithIndex(chunk.array(), new RemoteIndex.Chunk(2, 0, chunk.limit(), -1, (int) crc.getValue()));
+            PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+
+            assertThat(offsets(backup.reader(0))).isEmpty();
+            assertThat(backup.gaps())
+                    .containsExactly(new Gap(
+                            0, 2, true, "a segment in t/0/ has a chunk that does not consist of whole batches"));
+        }
+    }
+
+    @Test
+    void aChunkThatIsLargerThanItsObjectIsLost() throws IOException {
+        uploadWithIndex(new byte[100], new RemoteIndex.Chunk(2, 0, Integer.MAX_VALUE, -1, 0));
+        PartitionBackup backup = new PartitionBackup(stored, OptionalLong.empty(), 0, false);
+
+        assertThat(offsets(backup.reader(0))).isEmpty();
+        assertThat(backup.gaps()).extracting(Gap::from, Gap::to, Gap::isLoss).containsExactly(tuple(0L, 2L, true));
+    }
+
+    /** Writes the offsets 0 and 1 as the only object, with an index that has a correct checksum. */
+    private void uploadWithIndex(byte[] records, RemoteIndex.Chunk chunk) throws IOException {
+        Path object = Files.createDirectories(root.resolve(stored.directory()))
+                .resolve(new SegmentName(0, 2, 0, 0).toString());
+        Files.write(object, records);
+        Files.write(
+                object,
+                RemoteBytes.of(new RemoteIndex(List.of(chunk), List.of(), List.of(), List.of(), 2)),
+                StandardOpenOption.APPEND);
+    }
+
+    @Test
+    void anArchivedObjectIsNamedAndNotWaitedFor() throws IOException {
+        String key = stored.directory() + upload(0, 2, 2);
+        upload(2, 4, 4);
+        store.put(ObjectStore.MARKER, ObjectStore.Content.of(new byte[1]));
+        ObjectStore retrying = new RetryingStore(withArchived(key), (cause, _) -> fail(cause));
+
+        PartitionBackup backup =
+                new PartitionBackup(StoredPartition.of(retrying, "t/", 0), OptionalLong.empty(), 4, false);
+
+        assertThat(backup.archivedObjects()).containsExactly(key);
+        assertThat(backup.gaps()).containsExactly(new Gap(0, 2, true, key + " is archived"));
+        assertThatThrownBy(() -> retrying.read(key, 0, 1, new ByteArrayOutputStream()))
+                .hasCauseInstanceOf(ArchivedObjectException.class);
+    }
+
+    /** Returns the store with all objects in a class that may be archived, and one that is. */
+    private ObjectStore withArchived(String archived) {
+        return new ObjectStore() {
+            @Override
+            public Optional<Versioned> get(String key) throws IOException {
+                return store.get(key);
+            }
+
+            @Override
+            public void read(String key, long position, long length, OutputStream into) throws IOException {
+                if (key.equals(archived)) {
+                    throw new ArchivedObjectException(key);
+                }
+                store.read(key, position, length, into);
+            }
+
+            @Override
+            public List<Listed> list(String directory) throws IOException {
+                return store.list(directory).stream()
+                        .map(listed -> new Listed(listed.name(), listed.size(), true))
+                        .toList();
+            }
+
+            @Override
+            public void put(String key, Content content) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public Optional<String> replace(String key, Optional<String> version, byte[] bytes) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public void delete(Collection<String> keys) {
+                throw new UnsupportedOperationException();
+            }
+        };
+    }
+}

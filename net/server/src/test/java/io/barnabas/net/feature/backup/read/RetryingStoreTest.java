@@ -1,0 +1,79 @@
+package io.barnabas.net.feature.backup.read;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.log.store.ObjectStore;
+import io.barnabas.net.broker.objectstore.StorageUrl;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RetryingStoreTest {
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void anEmptyMountPointIsWaitedForAndAShortObjectIsNot() throws IOException {
+        ObjectStore store = StorageUrl.parse(root.toString()).open();
+        List<String> causes = new ArrayList<>();
+        RetryingStore retrying = new RetryingStore(store, (cause, _) -> {
+            causes.add(cause);
+            try {
+                store.put(ObjectStore.MARKER, ObjectStore.Content.of(new byte[1]));
+                store.put("a/object", ObjectStore.Content.of(new byte[] {1, 2, 3}));
+            } catch (IOException e) {
+                throw new AssertionError(e);
+            }
+            return causes.size() < 3;
+        });
+        ByteArrayOutputStream read = new ByteArrayOutputStream();
+
+        retrying.read("a/object", 1, 2, read);
+
+        assertThat(read.toByteArray()).containsExactly(2, 3);
+        assertThatThrownBy(() -> retrying.read("a/object", 1, 3, read)).isInstanceOf(NoSuchFileException.class);
+        assertThat(causes).singleElement().asString().contains("is the directory mounted?");
+    }
+
+    @Test
+    void givingUpIsNotTakenForDamage() {
+        RetryingStore retrying = new RetryingStore(
+                StorageUrl.parse(root.resolve("away").toString()).open(), (_, _) -> false);
+
+        assertThatThrownBy(() -> retrying.read("a", 0, 1, new ByteArrayOutputStream()))
+                .isInstanceOf(UncheckedIOException.class);
+    }
+
+    @Test
+    void anotherClustersDirectoryIsNotTakenForOneThatHasLostItsObjects() throws IOException {
+        Files.writeString(root.resolve(ObjectStore.MARKER), "{\"clusterId\":\"one\"}");
+        StoredCluster cluster = BackupStore.open(StorageUrl.parse(root.toString()), (_, _) -> false)
+                .clusters()
+                .getFirst();
+        assertThat(cluster.topicNames()).isEmpty();
+
+        Files.writeString(root.resolve(ObjectStore.MARKER), "{\"clusterId\":\"another\"}");
+
+        assertThatThrownBy(cluster::topicNames).hasMessageContaining("has changed");
+    }
+
+    @Test
+    void aMountThatReturnsBeforeTheMarkerIsCheckedHasLostNothing() throws IOException {
+        ObjectStore store = StorageUrl.parse(root.toString()).open();
+        RetryingStore retrying = new RetryingStore(store, (_, _) -> false, _ -> {
+            Files.writeString(root.resolve("manifest"), "back");
+            return true;
+        });
+
+        assertThat(retrying.get("manifest")).isPresent();
+    }
+}

@@ -1,0 +1,129 @@
+package io.barnabas.net.feature.find;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.log.DecompressionBudget;
+import io.barnabas.metadata.rules.LinkCommand;
+import io.barnabas.metadata.rules.MetadataCommand;
+import io.barnabas.metadata.rules.image.FeatureLevels;
+import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.LinkSource;
+import io.barnabas.metadata.rules.image.MirrorTopic;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.broker.api.Caller;
+import io.barnabas.net.broker.connection.testing.FakeBroker;
+import io.barnabas.net.broker.connection.testing.NoPeers;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.feature.find.rules.FindRequest;
+import io.barnabas.net.feature.find.rules.Findings;
+import io.barnabas.net.feature.find.rules.KeyFormat;
+import io.barnabas.net.feature.schema.SchemaRegistry;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Searches on a node whose metadata is behind. */
+class FindRequestsTest {
+    private FakeBroker broker;
+    private UUID orders;
+
+    @BeforeEach
+    void create(@TempDir Path directory) {
+        broker = new FakeBroker(directory);
+        orders = broker.createTopic("orders", 1).id();
+    }
+
+    @Test
+    void aPartitionThatTheNodeHasNotSeenIsPartOfTheAnswer() throws Exception {
+        broker.quorum()
+                .applyElsewhere(new MetadataCommand.CreatePartitions("orders", 2, List.of(List.of(FakeBroker.ID))));
+
+        assertThat(ask(null).findings().partitions())
+                .extracting(Findings.Partition::partition)
+                .containsExactly(0, 1);
+    }
+
+    @Test
+    void aTopicIsMissingOnlyIfTheQuorumConfirmsIt() throws Exception {
+        broker.quorum().applyElsewhere(new MetadataCommand.DeleteTopic(orders));
+        assertThat(ask(null).status()).isEqualTo(404);
+
+        broker.quorum().available(false);
+        assertThat(ask(null).status()).isEqualTo(503);
+    }
+
+    @Test
+    void aLeaderDoesNotSearchAnotherTopicOfTheSameName() throws Exception {
+        assertThat(ask(new FindMessages.LeaderPart(List.of(), null, UUID.randomUUID()))
+                        .status())
+                .isEqualTo(503);
+        assertThat(ask(new FindMessages.LeaderPart(List.of(), null, null)).status())
+                .as("asked by an earlier release")
+                .isEqualTo(200);
+    }
+
+    @Test
+    void anAnswerIsIncompleteWithoutAQuorumAlthoughAllLeadersRespond() throws Exception {
+        ApiMessage ofLeader = FindMessages.response(ask(new FindMessages.LeaderPart(List.of(), null, orders)));
+        broker.peers(new NoPeers() {
+            @Override
+            public CompletableFuture<ApiMessage> ask(
+                    NodeInfo node, Visitor visitor, short version, ApiMessage request, Duration timeout) {
+                return CompletableFuture.completedFuture(ofLeader);
+            }
+        });
+        assertThat(ask(null).findings().omissions()).isEmpty();
+
+        broker.quorum().available(false);
+
+        Findings findings = ask(null).findings();
+        assertThat(findings.mayLackNewer()).isTrue();
+        assertThat(findings.omissions().getFirst().inWords()).contains("quorum does not respond");
+    }
+
+    @Test
+    void aSearchIsRefusedWhileTheLinkIsReversing() throws Exception {
+        broker.quorum().apply(new MetadataCommand.RaiseFeatureLevel(FeatureLevels.NEWEST));
+        var definition = new Link.Definition(
+                new LinkSource("new", List.of("lyon:9092"), Map.of()), List.of("orders"), Optional.empty());
+        broker.quorum()
+                .apply(new LinkCommand.CreateReversingLink(
+                        new LinkCommand.CreateLink(UUID.randomUUID(), "paris", definition, 0),
+                        Map.of(orders, new MirrorTopic("source", 0, List.of(0L)))));
+
+        assertThat(ask(null).status()).isEqualTo(503);
+        assertThat(ask(null).error()).contains("is being reversed");
+
+        broker.quorum()
+                .apply(new LinkCommand.FinishReverse(
+                        broker.quorum()
+                                .image()
+                                .links()
+                                .named("paris")
+                                .orElseThrow()
+                                .ref(),
+                        1));
+        assertThat(ask(null).status()).isEqualTo(200);
+    }
+
+    private FindMessages.Answer ask(FindMessages.LeaderPart part) throws Exception {
+        DecompressionBudget budget = DecompressionBudget.alone();
+        FindRequests requests = new FindRequests(broker, new SchemaRegistry(broker), budget, ClientQuotas.NONE);
+        FindRequest request =
+                new FindRequest("orders", "anna", KeyFormat.TEXT, new FindRequest.Options(1, 30_000, null, false));
+        var message = (DescribeProducersRequestData) FindMessages.request(new FindMessages.Question(request, part));
+        try (Caller caller = new Caller()) {
+            return FindMessages.answerIn(caller.call(requests.before(null), FindMessages.VERSION, message))
+                    .orElseThrow();
+        }
+    }
+}
