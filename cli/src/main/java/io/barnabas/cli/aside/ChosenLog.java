@@ -1,11 +1,10 @@
 package io.barnabas.cli.aside;
 
 import io.barnabas.cli.aside.rules.RestorableLog;
-import io.barnabas.net.admin.message.SetAsideMessages.Action;
-import io.barnabas.net.admin.message.SetAsideMessages.Answer;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.message.SetAsideMessages.Batches;
 import io.barnabas.net.admin.message.SetAsideMessages.Contents;
 import io.barnabas.net.admin.message.SetAsideMessages.Log;
-import io.barnabas.net.admin.message.SetAsideMessages.Part;
 import io.barnabas.net.admin.message.SetAsideMessages.Query;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,10 +54,9 @@ record ChosenLog(Log log, RestorableLog records, List<String> missing) {
 
     private static RestorableLog read(Log log, SetAsideClient client, LongConsumer progress) {
         List<String> id = List.of(log.id());
-        Contents contents = client.ask(log.node(), Query.of(Action.DESCRIBE, id), Contents.class)
-                .content();
+        Contents contents = client.ask(log.node(), AdminApis.SET_ASIDE_DESCRIBE, Query.of(id));
         return new RestorableLog(contents, (file, position) -> {
-            Answer<Part> part = client.ask(log.node(), new Query(Action.READ, id, file, position), Part.class);
+            Batches part = client.ask(log.node(), AdminApis.SET_ASIDE_READ, new Query(id, file, position));
             progress.accept(part.batches().remaining());
             return part;
         });

@@ -3,8 +3,10 @@ package io.barnabas.cli.aside;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
+import io.barnabas.net.admin.AdminApi;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.SetAsideMessages;
-import io.barnabas.net.admin.message.SetAsideMessages.Answer;
 import io.barnabas.net.admin.message.SetAsideMessages.Query;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
@@ -17,8 +19,6 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.message.DescribeLogDirsResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Sends {@link SetAsideMessages} to the nodes of a cluster, one at a time. For any thread. */
 final class SetAsideClient implements AutoCloseable {
@@ -27,8 +27,6 @@ final class SetAsideClient implements AutoCloseable {
 
     /** A node may have to search a whole damaged segment for its next batch. */
     private static final Duration DISK_TIMEOUT = Duration.ofMinutes(5);
-
-    private static final short VERSION = 4;
 
     private final ClusterClient cluster;
     private final Map<Integer, Node> nodes = new TreeMap<>();
@@ -55,28 +53,25 @@ final class SetAsideClient implements AutoCloseable {
 
     SetAsideMessages.Listing list(int node) {
         try (KafkaConnection connection = connect(node, LIST_TIMEOUT)) {
-            return SetAsideMessages.answerIn(
-                            call(connection, Query.of(SetAsideMessages.Action.LIST, List.of())),
-                            SetAsideMessages.Listing.class)
-                    .content();
-        } catch (IOException e) {
+            return AdminApis.SET_ASIDE_LIST.call(connection, Query.of(List.of()));
+        } catch (IOException | AdminException e) {
             throw failure(node, e);
         }
     }
 
-    synchronized <T> Answer<T> ask(int node, Query query, Class<T> type) {
+    synchronized <A> A ask(int node, AdminApi<Query, A> api, Query query) {
         try {
-            return SetAsideMessages.answerIn(send(node, query), type);
-        } catch (IOException e) {
+            return send(node, api, query);
+        } catch (IOException | AdminException e) {
             throw failure(node, e);
         }
     }
 
-    private DescribeLogDirsResponseData send(int node, Query query) throws IOException {
+    private <A> A send(int node, AdminApi<Query, A> api, Query query) throws IOException {
         KafkaConnection connection = connections.get(node);
         if (connection != null) {
             try {
-                return call(connection, query);
+                return api.call(connection, query);
             } catch (IOException e) {
                 // The node may have closed an idle connection, and every request can be repeated.
                 connections.remove(node);
@@ -85,7 +80,7 @@ final class SetAsideClient implements AutoCloseable {
         }
         connection = connect(node, DISK_TIMEOUT);
         connections.put(node, connection);
-        return call(connection, query);
+        return api.call(connection, query);
     }
 
     private KafkaConnection connect(int id, Duration timeout) throws IOException {
@@ -96,12 +91,7 @@ final class SetAsideClient implements AutoCloseable {
         return cluster.connect(node, timeout);
     }
 
-    private static DescribeLogDirsResponseData call(KafkaConnection connection, Query query) throws IOException {
-        return connection.call(
-                ApiKeys.DESCRIBE_LOG_DIRS, VERSION, SetAsideMessages.request(query), DescribeLogDirsResponseData.class);
-    }
-
-    private static CommandFailedException failure(int node, IOException cause) {
+    private static CommandFailedException failure(int node, Exception cause) {
         return new CommandFailedException("node " + node + ": " + Failures.line(cause));
     }
 

@@ -6,7 +6,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Sizes;
-import io.barnabas.net.admin.message.SetAsideMessages.Action;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.SetAsideMessages.Log;
 import io.barnabas.net.admin.message.SetAsideMessages.Query;
 import io.barnabas.net.common.text.Words;
@@ -57,7 +57,7 @@ final class SetAsideDeleteCommand implements Runnable {
                 Map<Integer, List<Log>> byNode = selection.require(client).stream()
                         .collect(Collectors.groupingBy(Log::node, TreeMap::new, Collectors.toList()));
                 // A request without ids checks the permission.
-                byNode.keySet().forEach(node -> client.ask(node, Query.of(Action.DELETE, List.of()), Integer.class));
+                byNode.keySet().forEach(node -> client.ask(node, AdminApis.SET_ASIDE_DELETE, Query.of(List.of())));
                 List<String> losses = byNode.values().stream()
                         .map(logs -> "This permanently deletes " + describe(logs)
                                 + ", which may hold records that no replica has.")
@@ -76,7 +76,7 @@ final class SetAsideDeleteCommand implements Runnable {
         Set<String> ids = logs.stream().map(Log::id).collect(Collectors.toSet());
         ids.stream()
                 .gather(Gatherers.windowFixed(LOGS_PER_REQUEST))
-                .forEach(page -> client.ask(node, Query.of(Action.DELETE, page), Integer.class));
+                .forEach(page -> client.ask(node, AdminApis.SET_ASIDE_DELETE, Query.of(page)));
         List<Log> left = client.list(node).logs().stream()
                 .filter(log -> ids.contains(log.id()))
                 .toList();

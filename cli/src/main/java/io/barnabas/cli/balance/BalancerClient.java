@@ -1,29 +1,21 @@
 package io.barnabas.cli.balance;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.cli.shared.rules.Work;
-import io.barnabas.net.common.kafkaclient.KafkaConnection;
-import io.barnabas.net.feature.balance.BalanceAnswer;
-import io.barnabas.net.feature.balance.BalanceMessages;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import io.barnabas.net.feature.balance.rules.BalanceRequest;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.protocol.Errors;
 
 /** Sends requests to a cluster's balancer. Each may be repeated, so they outlast a change of the quorum's leader. */
 public final class BalancerClient {
@@ -44,65 +36,24 @@ public final class BalancerClient {
 
     /** @throws CommandFailedException when the request is refused, or gets no answer for half a minute */
     public BalanceReport ask(BalanceRequest request) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
-            String failure;
-            try {
-                BalanceAnswer answer = send(request, TIMEOUT);
-                if (answer.report() != null) {
-                    return answer.report();
-                }
-                failure = String.valueOf(answer.error());
-                if (!answer.retriable()) {
-                    throw new CommandFailedException(failure);
-                }
-            } catch (IOException e) {
-                failure = Failures.line(e);
-            }
-            if (System.nanoTime() - deadline >= 0) {
-                throw new CommandFailedException("the balancer does not answer: " + failure
-                        + (request.action().isOrder() && !request.dryRun()
-                                ? ". The request may still be carried out"
-                                : ""));
-            }
-            Pause.ofMillis(PAUSE_MS);
+        try {
+            return new AdminApiClient(cluster, admin, TIMEOUT).ask(AdminApis.balance(request), request);
+        } catch (CommandFailedException e) {
+            throw e.getCause() instanceof AdminException refusal && refusal.isUnsupported()
+                    ? new CommandFailedException(
+                            e.getMessage() + "; 'barnabas partition move' changes replicas without one", e)
+                    : e;
         }
     }
 
     /** Asks once for the status; empty when this user or this cluster gets none within a time. */
     public Optional<BalanceReport> statusIfAny(Duration within) {
         try {
-            return Optional.ofNullable(send(BalanceRequest.of(BalanceRequest.Action.STATUS), within)
-                    .report());
-        } catch (IOException | CommandFailedException e) {
+            return Optional.of(new AdminApiClient(cluster, admin, within)
+                    .ask(AdminApis.BALANCE_QUERY, BalanceRequest.of(BalanceRequest.Action.STATUS), Duration.ZERO));
+        } catch (CommandFailedException e) {
             return Optional.empty();
         }
-    }
-
-    private BalanceAnswer send(BalanceRequest request, Duration timeout) throws IOException {
-        Node node = cluster.get(admin.describeCluster().controller());
-        if (node == null) {
-            throw new IOException("the metadata quorum has no leader");
-        }
-        ApiMessage message = BalanceMessages.request(request);
-        try (KafkaConnection connection = cluster.connect(node, timeout)) {
-            ApiMessage response = connection.call(
-                    ApiKeys.forId(message.apiKey()), BalanceMessages.VERSION, message, ApiMessage.class);
-            return BalanceMessages.answerIn(response).orElseThrow(() -> withoutAnswer(node, response));
-        }
-    }
-
-    private static CommandFailedException withoutAnswer(Node node, ApiMessage response) {
-        boolean isOrder = response instanceof AlterPartitionReassignmentsResponseData;
-        short error = response instanceof AlterPartitionReassignmentsResponseData order
-                ? order.errorCode()
-                : ((ListPartitionReassignmentsResponseData) response).errorCode();
-        return new CommandFailedException(
-                error == Errors.CLUSTER_AUTHORIZATION_FAILED.code()
-                        ? "this user is not authorized to " + (isOrder ? "alter" : "describe")
-                                + " the cluster; 'barnabas acl list' shows the ACLs"
-                        : "node " + node.id()
-                                + " has no balancer: it runs Apache Kafka or an earlier release of Barnabas; 'barnabas partition move' changes replicas without one");
     }
 
     /**

@@ -1,12 +1,13 @@
 package io.barnabas.cli.completion;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.cli.link.LinkClient;
 import io.barnabas.cli.registry.RegistryClient;
 import io.barnabas.cli.registry.RegistryOptions;
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.PartitionRef;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
 import io.barnabas.net.feature.copy.link.message.LinkView;
 import java.util.List;
@@ -75,8 +76,8 @@ final class ClusterNames {
             case TRANSACTION ->
                 cluster.get(admin.listTransactions().all()).stream().map(TransactionListing::transactionalId);
             case LINK ->
-                new LinkClient(cluster, admin)
-                        .ask(LinkRequest.of(LinkRequest.Action.LIST, ""), LinkView.All.class).links().stream()
+                new AdminApiClient(cluster, admin)
+                        .ask(AdminApis.LINK_LIST, LinkRequest.of("")).links().stream()
                                 .map(LinkView::name);
             case SUBJECT -> subjects().stream();
             case CONFIG_TARGET ->

@@ -1,15 +1,13 @@
 package io.barnabas.cli.delayed;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.cli.shared.CommandFailedException;
-import io.barnabas.cli.shared.Failures;
-import io.barnabas.cli.shared.Pause;
 import io.barnabas.cli.shared.Schedules;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.ScheduleMessages;
 import io.barnabas.net.admin.message.ScheduleMessages.Entry;
 import io.barnabas.net.admin.message.ScheduleMessages.Page;
 import io.barnabas.net.admin.message.ScheduleMessages.Query;
-import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.feature.find.rules.KeyFormat;
 import java.io.IOException;
@@ -18,17 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.message.DescribeProducersResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the leader of a topic's schedule topic for the waiting records. */
 final class ScheduleClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-    private static final int PAUSE_MS = 100;
 
     private final ClusterClient cluster;
     private final Admin admin;
@@ -68,33 +61,20 @@ final class ScheduleClient {
 
     /** Tries again while the leader changes, or loads its index. */
     private Page ask(Query query) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
-            try {
-                return askLeader(query);
-            } catch (IOException | RetriableException e) {
-                if (System.nanoTime() - deadline >= 0) {
-                    throw new CommandFailedException("cannot list the waiting records now: " + Failures.line(e), e);
-                }
-                Pause.ofMillis(PAUSE_MS);
-            } catch (ApiException e) {
-                throw new CommandFailedException(String.valueOf(e.getMessage()), e);
-            }
-        }
+        return new AdminApiClient(cluster, admin, TIMEOUT)
+                .ask(
+                        _ -> leader(),
+                        AdminApis.WAITING_RECORDS,
+                        new ScheduleMessages.Request(scheduleTopic, query),
+                        TIMEOUT);
     }
 
-    private Page askLeader(Query query) throws IOException {
+    private Node leader() throws IOException {
         Node leader =
                 cluster.topic(admin, scheduleTopic).partitions().getFirst().leader();
         if (leader == null || leader.isEmpty()) {
             throw new IOException("topic '" + scheduleTopic + "' has no leader");
         }
-        try (KafkaConnection connection = cluster.connect(leader, TIMEOUT)) {
-            return ScheduleMessages.page(connection.call(
-                    ApiKeys.DESCRIBE_PRODUCERS,
-                    ScheduleMessages.VERSION,
-                    ScheduleMessages.request(scheduleTopic, query),
-                    DescribeProducersResponseData.class));
-        }
+        return leader;
     }
 }

@@ -1,6 +1,6 @@
 package io.barnabas.cli.follow;
 
-import io.barnabas.cli.link.LinkClient;
+import io.barnabas.cli.link.MirrorOwners;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
@@ -147,7 +147,7 @@ public final class FollowCommand implements Runnable {
 
     /** A link's mirror topics look like the copies of an earlier run, but take no batches from clients. */
     private void refuseMirrorTopics(Admin admin, String sourceId, TopicSelection selection) {
-        new LinkClient(cluster, admin).ownersIfKnown().forEach((topic, link) -> {
+        MirrorOwners.ifKnown(cluster, admin).forEach((topic, link) -> {
             if (link.sourceClusterId().equals(sourceId) && selection.includes(topic)) {
                 throw new CommandFailedException("topic '" + topic + "' is a mirror topic of link '" + link.name()
                         + "'; exclude it with --topic, or switch over with 'barnabas link failover " + link.name()

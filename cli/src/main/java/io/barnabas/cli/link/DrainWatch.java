@@ -1,16 +1,17 @@
 package io.barnabas.cli.link;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.cli.shared.rules.Work;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainOrder;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Has the cluster drain a link, and shows the progress. The drain goes on only while this asks for it. */
-record DrainWatch(LinkClient client, String link, Progress progress) {
+record DrainWatch(AdminApiClient client, String link, Progress progress) {
 
     /** @param compareLast the number of offsets at the end of each partition that are compared; null for all */
     FailoverReport run(Duration timeout, @Nullable Long compareLast, boolean isDryRun) {
@@ -49,12 +50,12 @@ record DrainWatch(LinkClient client, String link, Progress progress) {
     private DrainProgress ask(DrainOrder order, boolean hasBegun) {
         try {
             DrainProgress known = hasBegun
-                    ? client.ask(LinkRequest.of(Action.DRAIN_PROGRESS, link, order.id()), DrainProgress.Lookup.class)
+                    ? client.ask(AdminApis.LINK_DRAIN_PROGRESS, LinkRequest.of(link, order.id()))
                             .progress()
                     : null;
-            return known != null ? known : client.ask(LinkRequest.of(Action.DRAIN, link, order), DrainProgress.class);
+            return known != null ? known : client.ask(AdminApis.LINK_DRAIN, LinkRequest.of(link, order));
         } catch (CommandFailedException e) {
-            if (!hasBegun || e.isCausedBy(LinkException.class)) {
+            if (!hasBegun || e.isCausedBy(AdminException.class)) {
                 throw e;
             }
             throw new CommandFailedException(

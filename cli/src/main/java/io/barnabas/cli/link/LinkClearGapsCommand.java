@@ -1,9 +1,9 @@
 package io.barnabas.cli.link;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
-import io.barnabas.net.feature.copy.link.message.LinkView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,7 +34,7 @@ final class LinkClearGapsCommand implements Runnable {
 
     @Override
     public void run() {
-        LinkClient.ask(cluster, LinkRequest.of(Action.CLEAR_GAPS, name), LinkView.class);
+        AdminApiClient.ask(cluster, AdminApis.LINK_CLEAR_GAPS, LinkRequest.of(name));
         spec.commandLine().getOut().println("Cleared the reported gaps of link " + name);
     }
 }

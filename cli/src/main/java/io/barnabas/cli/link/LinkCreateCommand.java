@@ -1,10 +1,11 @@
 package io.barnabas.cli.link;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.feature.copy.link.message.LinkChange;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
 import io.barnabas.net.feature.copy.link.message.LinkSpec;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
@@ -64,7 +65,7 @@ final class LinkCreateCommand implements Runnable {
             throw new ParameterException(spec.commandLine(), "give --all or --topic, not both");
         }
         LinkSpec link = definition.spec(from, dryRun, spec.commandLine().getErr());
-        LinkChange change = LinkClient.ask(cluster, LinkRequest.of(Action.CREATE, name, link), LinkChange.class);
+        LinkChange change = AdminApiClient.ask(cluster, AdminApis.LINK_CREATE, LinkRequest.of(name, link));
         PrintWriter messages = output.messages();
         messages.println(
                 (dryRun ? "This creates" : "Created") + " link " + name + " from " + LinkText.source(change.link()));

@@ -1,10 +1,11 @@
 package io.barnabas.cli.link;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ChangeReport;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Confirmation;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
 import io.barnabas.net.feature.copy.link.message.LinkView;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -40,24 +41,24 @@ final class LinkDeleteCommand implements Runnable {
     public void run() {
         report.run(confirmation, () -> {
             try (Admin admin = cluster.admin()) {
-                delete(new LinkClient(cluster, admin));
+                delete(new AdminApiClient(cluster, admin));
             }
         });
     }
 
-    private void delete(LinkClient links) {
+    private void delete(AdminApiClient links) {
         LinkView link = describe(links);
         confirmation.watch(() -> describe(links).state());
         if (confirmation.proceed(() ->
                 List.of("This deletes link " + name + " from " + LinkText.source(link) + ".", consequence(link)))) {
-            links.ask(LinkRequest.of(Action.DELETE, name, link.id()), LinkView.All.class);
+            links.ask(AdminApis.LINK_DELETE, LinkRequest.of(name, link.id()));
             report.messages().println("Deleted link " + name);
             report.messages().println(consequence(link));
         }
     }
 
-    private LinkView describe(LinkClient links) {
-        return links.ask(LinkRequest.of(Action.DESCRIBE, name), LinkView.class);
+    private LinkView describe(AdminApiClient links) {
+        return links.ask(AdminApis.LINK_DESCRIBE, LinkRequest.of(name));
     }
 
     private static String consequence(LinkView link) {

@@ -2,6 +2,7 @@ package io.barnabas.cli.link;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
@@ -9,12 +10,12 @@ import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Progress;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverOrder;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport.Outcome;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -100,8 +101,8 @@ final class LinkFailoverCommand implements Runnable {
         FailoverReport report;
         try (Admin admin = cluster.admin()) {
             report = drain
-                    ? drain(new LinkClient(cluster, admin, DRAIN_ANSWER_TIMEOUT))
-                    : failOver(new LinkClient(cluster, admin, ANSWER_TIMEOUT));
+                    ? drain(new AdminApiClient(cluster, admin, DRAIN_ANSWER_TIMEOUT))
+                    : failOver(new AdminApiClient(cluster, admin, ANSWER_TIMEOUT));
         }
         if (output.isJson()) {
             Output.json(spec.commandLine().getOut(), report);
@@ -125,7 +126,7 @@ final class LinkFailoverCommand implements Runnable {
         }
     }
 
-    private FailoverReport drain(LinkClient client) {
+    private FailoverReport drain(AdminApiClient client) {
         Long last = compareAll ? null : requireNonNullElse(compareLast, DEFAULT_COMPARE_LAST);
         try (Progress progress = new Progress(spec.commandLine())) {
             return new DrainWatch(client, name, progress)
@@ -133,7 +134,7 @@ final class LinkFailoverCommand implements Runnable {
         }
     }
 
-    private FailoverReport failOver(LinkClient client) {
+    private FailoverReport failOver(AdminApiClient client) {
         FailoverReport report = ask(client, new FailoverOrder(confirmation.isDryRun(), confirmation.isGiven()));
         if (confirmation.isDryRun() || report.outcome() != Outcome.DRY_RUN) {
             return report;
@@ -143,13 +144,13 @@ final class LinkFailoverCommand implements Runnable {
         return ask(client, new FailoverOrder(false, true));
     }
 
-    private FailoverReport ask(LinkClient client, FailoverOrder order) {
+    private FailoverReport ask(AdminApiClient client, FailoverOrder order) {
         try {
-            return client.ask(LinkRequest.of(Action.FAIL_OVER, name, order), FailoverReport.class);
+            return client.ask(AdminApis.LINK_FAIL_OVER, LinkRequest.of(name, order));
         } catch (CommandFailedException e) {
             // Without a cause the client has given up its attempts; otherwise the cause is a refusal or a failed
             // lookup.
-            boolean isUncertain = e.getCause() == null || (e.isTransient() && !e.isCausedBy(LinkException.class));
+            boolean isUncertain = e.getCause() == null || (e.isTransient() && !e.isCausedBy(AdminException.class));
             if (order.dryRun() || !isUncertain) {
                 throw e;
             }

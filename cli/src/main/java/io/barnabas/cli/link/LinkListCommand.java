@@ -1,10 +1,11 @@
 package io.barnabas.cli.link;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
 import io.barnabas.net.feature.copy.link.message.LinkView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -35,7 +36,7 @@ final class LinkListCommand implements Runnable {
 
     @Override
     public void run() {
-        List<LinkView> links = LinkClient.ask(cluster, LinkRequest.of(Action.LIST, ""), LinkView.All.class)
+        List<LinkView> links = AdminApiClient.ask(cluster, AdminApis.LINK_LIST, LinkRequest.of(""))
                 .links();
         output.rows(spec.commandLine().getOut(), links.stream().map(this::row).toList());
     }

@@ -2,17 +2,18 @@ package io.barnabas.cli.link;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Pause;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
 import io.barnabas.net.feature.copy.link.message.LinkSpec;
 import io.barnabas.net.feature.copy.link.message.LinkView;
 import io.barnabas.net.feature.copy.link.message.ReverseMessages.Lost;
@@ -140,8 +141,8 @@ final class LinkReverseCommand implements Runnable {
             throw new ParameterException(spec.commandLine(), "give --all or --topic, not both");
         }
         try (Admin admin = cluster.admin()) {
-            LinkClient primary = new LinkClient(cluster, admin);
-            LinkView link = primary.ask(LinkRequest.of(Action.DESCRIBE, name), LinkView.class);
+            AdminApiClient primary = new AdminApiClient(cluster, admin);
+            LinkView link = primary.ask(AdminApis.LINK_DESCRIBE, LinkRequest.of(name));
             if (!link.state().equals(LinkView.FAILED_OVER)) {
                 throw new CommandFailedException(
                         "link '" + name + "' is " + link.state() + ", so this cluster is a standby;"
@@ -203,7 +204,7 @@ final class LinkReverseCommand implements Runnable {
     }
 
     /** Makes sure that the order, which has a password, goes to the link's source, and that this can follow. */
-    private static LinkClient identified(ClusterClient old, Admin admin, LinkView link) {
+    private static AdminApiClient identified(ClusterClient old, Admin admin, LinkView link) {
         String found = old.get(admin.describeCluster().clusterId());
         if (!link.sourceClusterId().equals(found)) {
             throw new CommandFailedException("cluster " + found + " answers at " + old.bootstrap() + ", but link '"
@@ -211,9 +212,9 @@ final class LinkReverseCommand implements Runnable {
                     + "; give its address with --old-cluster. If it is gone, create a new standby with"
                     + " 'barnabas link create'");
         }
-        LinkClient links = new LinkClient(old, admin);
+        AdminApiClient links = new AdminApiClient(old, admin);
         try {
-            links.ask(LinkRequest.of(Action.LIST, ""), LinkView.All.class);
+            links.ask(AdminApis.LINK_LIST, LinkRequest.of(""));
         } catch (CommandFailedException e) {
             throw new CommandFailedException(
                     "the old cluster cannot follow: " + e.getMessage()
@@ -223,14 +224,14 @@ final class LinkReverseCommand implements Runnable {
         return links;
     }
 
-    private void reverse(LinkClient primary, LinkClient old, Order order, String oldName) {
+    private void reverse(AdminApiClient primary, AdminApiClient old, Order order, String oldName) {
         PrintWriter messages = output.messages();
         problems(primary).forEach(problem -> warn("Before the failover: " + LinkWords.text(problem)));
         if (!confirmation.proceed(() -> rehearse(old, order, oldName))) {
             print("planned", Optional.ofNullable(rehearsed).map(Plan::notes).orElse(List.of()), List.of());
             return;
         }
-        Plan plan = old.ask(LinkRequest.of(Action.REVERSE, name, order), Plan.class);
+        Plan plan = old.ask(AdminApis.LINK_REVERSE, LinkRequest.of(name, order));
         messages.println(
                 (plan.hadBegun() ? "The reversal was started earlier on " : "Closed the topics of ") + oldName);
         if (rehearsed == null) {
@@ -240,7 +241,8 @@ final class LinkReverseCommand implements Runnable {
         messages.flush();
         Progress end = await(old);
         primary.ask(
-                LinkRequest.of(Action.FORGET_FORK_OFFSETS, name, order.link().id()), LinkView.All.class);
+                AdminApis.LINK_FORGET_FORK_OFFSETS,
+                LinkRequest.of(name, order.link().id()));
         for (Lost lost : end.lostTopics()) {
             messages.println(lost.lostTopic() + " on the old cluster has "
                     + (lost.records() == null ? "the records" : Words.count(lost.records(), "record")) + " saved from "
@@ -257,8 +259,8 @@ final class LinkReverseCommand implements Runnable {
         print("applied", plan.notes(), end.lostTopics());
     }
 
-    private List<LinkStatus.Problem> problems(LinkClient links) {
-        return links.ask(LinkRequest.of(Action.STATUS, name, LinkStatus.Query.ANY), LinkStatus.All.class)
+    private List<LinkStatus.Problem> problems(AdminApiClient links) {
+        return links.ask(AdminApis.LINK_STATUS, LinkRequest.of(name, LinkStatus.Query.ANY))
                 .links()
                 .getFirst()
                 .problems();
@@ -269,8 +271,8 @@ final class LinkReverseCommand implements Runnable {
         spec.commandLine().getErr().println("warning: " + Controls.shown(problem));
     }
 
-    private List<String> rehearse(LinkClient old, Order order, String oldName) {
-        Plan plan = old.ask(LinkRequest.of(Action.REVERSE, name, order.rehearsal()), Plan.class);
+    private List<String> rehearse(AdminApiClient old, Order order, String oldName) {
+        Plan plan = old.ask(AdminApis.LINK_REVERSE, LinkRequest.of(name, order.rehearsal()));
         if (plan.hadBegun()) {
             return confirmation.isDryRun()
                     ? List.of("The reversal was started earlier on " + oldName + ".")
@@ -300,13 +302,13 @@ final class LinkReverseCommand implements Runnable {
         return lines;
     }
 
-    private Progress await(LinkClient old) {
-        LinkRequest request = LinkRequest.of(Action.REVERSE_PROGRESS, name);
+    private Progress await(AdminApiClient old) {
+
         PrintWriter err = spec.commandLine().getErr();
         long begunNs = System.nanoTime();
         Duration reportAt = FIRST_REPORT;
         while (true) {
-            Progress progress = old.ask(request, Progress.class);
+            Progress progress = old.ask(AdminApis.LINK_REVERSE_PROGRESS, LinkRequest.of(name));
             Duration waited = Duration.ofNanos(System.nanoTime() - begunNs);
             if (progress.stage() == Stage.FOLLOWING) {
                 return progress;

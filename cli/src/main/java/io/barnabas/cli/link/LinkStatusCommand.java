@@ -1,12 +1,13 @@
 package io.barnabas.cli.link;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.common.text.Controls;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import java.io.PrintWriter;
 import java.util.List;
@@ -61,10 +62,8 @@ final class LinkStatusCommand implements Callable<Integer> {
         if (name != null && name.isEmpty()) {
             throw new CommandFailedException("there is no link ''; omit the name to see all links");
         }
-        List<LinkStatus> links = LinkClient.ask(
-                        cluster,
-                        LinkRequest.of(Action.STATUS, name == null ? "" : name, LinkStatus.Query.ANY),
-                        LinkStatus.All.class)
+        List<LinkStatus> links = AdminApiClient.ask(
+                        cluster, AdminApis.LINK_STATUS, LinkRequest.of(name == null ? "" : name, LinkStatus.Query.ANY))
                 .links();
         PrintWriter out = spec.commandLine().getOut();
         if (output.isJson()) {

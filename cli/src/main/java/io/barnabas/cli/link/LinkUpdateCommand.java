@@ -1,11 +1,12 @@
 package io.barnabas.cli.link;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Confirmation;
 import io.barnabas.cli.shared.Output;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.feature.copy.link.message.LinkChange;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
 import io.barnabas.net.feature.copy.link.message.LinkSpec;
 import java.io.PrintWriter;
 import java.util.List;
@@ -74,7 +75,7 @@ final class LinkUpdateCommand implements Runnable {
         LinkSpec link = definition.spec(
                 from, confirmation.isDryRun(), spec.commandLine().getErr());
         try (Admin admin = cluster.admin()) {
-            LinkClient links = new LinkClient(cluster, admin);
+            AdminApiClient links = new AdminApiClient(cluster, admin);
             confirmation.ask(() -> losses(update(links, link.rehearsal())));
             LinkChange change = update(links, link);
             PrintWriter messages = output.messages();
@@ -88,8 +89,8 @@ final class LinkUpdateCommand implements Runnable {
         }
     }
 
-    private LinkChange update(LinkClient links, LinkSpec link) {
-        return links.ask(LinkRequest.of(Action.UPDATE, name, link), LinkChange.class);
+    private LinkChange update(AdminApiClient links, LinkSpec link) {
+        return links.ask(AdminApis.LINK_UPDATE, LinkRequest.of(name, link));
     }
 
     private static List<String> losses(LinkChange change) {

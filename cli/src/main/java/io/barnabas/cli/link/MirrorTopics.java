@@ -1,9 +1,10 @@
 package io.barnabas.cli.link;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,10 +17,10 @@ public final class MirrorTopics {
 
     /** Returns the link's name; empty also when the user may not describe the cluster, or its release has no links. */
     public static Optional<String> linkOf(ClusterClient cluster, Admin admin, String topic) {
-        LinkRequest request = LinkRequest.of(Action.STATUS, "", new LinkStatus.Query(topic));
+        LinkRequest<LinkStatus.Query> request = LinkRequest.of("", new LinkStatus.Query(topic));
         try {
-            return new LinkClient(cluster, admin)
-                    .ask(request, LinkStatus.All.class, Duration.ZERO).links().stream()
+            return new AdminApiClient(cluster, admin)
+                    .ask(AdminApis.LINK_STATUS, request, Duration.ZERO).links().stream()
                             .map(LinkStatus::name)
                             .findFirst();
         } catch (CommandFailedException e) {

@@ -12,7 +12,7 @@ import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Permissions;
 import io.barnabas.cli.shared.Progress;
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import io.barnabas.net.feature.balance.BalanceMessages;
+import io.barnabas.net.admin.report.NodeRelease;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import io.barnabas.net.feature.balance.rules.BalanceReport.Goal;
 import io.barnabas.net.feature.balance.rules.BalanceRequest;
@@ -149,7 +149,7 @@ final class NodeDecommissionCommand implements Runnable {
         FinalizedVersionRange level = cluster.get(admin.describeFeatures().featureMetadata())
                 .finalizedFeatures()
                 .get(FeatureLevels.NAME);
-        return level != null && level.maxVersionLevel() >= BalanceMessages.FIRST_LEVEL;
+        return level != null && level.maxVersionLevel() >= NodeRelease.BALANCING_LEVEL;
     }
 
     private void undo(Admin admin, BalancerClient balancer, PrintWriter out) {

@@ -2,7 +2,7 @@ package io.barnabas.cli.partition;
 
 import static java.util.Objects.requireNonNull;
 
-import io.barnabas.cli.link.LinkClient;
+import io.barnabas.cli.link.MirrorOwners;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Confirmation;
@@ -162,7 +162,7 @@ final class PartitionTrimCommand implements Runnable {
             Admin admin, List<TopicPartition> partitions, CommandFailedException failure) {
         if (failure.isCausedBy(PolicyViolationException.class)) {
             String reason = Optional.ofNullable(
-                            new LinkClient(cluster, admin).ownersIfKnown().get(wanted.topic()))
+                            MirrorOwners.ifKnown(cluster, admin).get(wanted.topic()))
                     .map(link -> "it is a mirror topic of link '" + link.name() + "'; trim it at the source")
                     .orElse("its cleanup.policy does not include delete");
             return new CommandFailedException(

@@ -1,20 +1,19 @@
 package io.barnabas.cli.records;
 
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
-import io.barnabas.net.common.kafkaclient.KafkaConnection;
-import io.barnabas.net.feature.find.FindMessages;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.feature.find.rules.FindQuestion;
 import io.barnabas.net.feature.find.rules.FindRequest;
 import io.barnabas.net.feature.find.rules.Findings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Sends searches to the first node of a cluster that can answer them. */
 public final class FindClient {
@@ -38,23 +37,20 @@ public final class FindClient {
                 + " Barnabas; use 'barnabas tail' to read the topic instead";
         for (Node node : nodes) {
             try {
-                FindMessages.Answer answer = send(node, request).orElse(null);
-                if (answer != null) {
-                    return Optional.ofNullable(answer.findings())
-                            .orElseThrow(() -> new CommandFailedException(answer.error()));
+                return AdminApiClient.send(
+                        cluster,
+                        node,
+                        AdminApis.FIND,
+                        new FindQuestion(request, null),
+                        GRACE.plusMillis(request.options().timeoutMs()));
+            } catch (AdminException e) {
+                if (!e.isUnsupported()) {
+                    throw new CommandFailedException(e.reason());
                 }
             } catch (IOException e) {
                 failure = "node " + node.id() + " did not respond to the search: " + Failures.line(e);
             }
         }
         throw new CommandFailedException(failure);
-    }
-
-    private Optional<FindMessages.Answer> send(Node node, FindRequest request) throws IOException {
-        try (KafkaConnection connection =
-                cluster.connect(node, GRACE.plusMillis(request.options().timeoutMs()))) {
-            return FindMessages.answerIn(connection.call(
-                    ApiKeys.DESCRIBE_PRODUCERS, FindMessages.VERSION, FindMessages.request(request), ApiMessage.class));
-        }
     }
 }

@@ -1,11 +1,12 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.cli.link.LinkClient;
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Failures;
 import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.report.NodeRelease;
 import io.barnabas.net.admin.report.StoredScramKeys;
 import io.barnabas.net.broker.objectstore.StorageUrl;
@@ -15,7 +16,6 @@ import io.barnabas.net.common.rules.HistoryNotes;
 import io.barnabas.net.feature.backup.MetadataBackup;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkView;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,9 +78,10 @@ final class RestoredSettings {
                 .get(NodeRelease.LEVELS);
         int level = levels == null ? 0 : levels.maxVersionLevel();
         if (level >= HistoryNotes.LEVEL && !validateOnly) {
-            LinkClient client = new LinkClient(target.cluster(), target.admin());
-            LinkRequest request = LinkRequest.of(LinkRequest.Action.BEGIN_RESTORE, "");
-            target.retries().call(() -> client.ask(request, LinkView.All.class, ProgressWait.USUAL));
+            AdminApiClient client = new AdminApiClient(target.cluster(), target.admin());
+
+            target.retries()
+                    .call(() -> client.ask(AdminApis.LINK_BEGIN_RESTORE, LinkRequest.of(""), ProgressWait.USUAL));
         }
         HistoryNotes.at(level).forEach(notes::add);
     }

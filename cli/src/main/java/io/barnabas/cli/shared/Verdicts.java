@@ -1,8 +1,9 @@
 package io.barnabas.cli.shared;
 
-import io.barnabas.net.broker.health.VerdictJson;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.broker.health.rules.Verdict;
-import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -10,16 +11,12 @@ import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Gets the health verdict of a cluster from its nodes. */
 public final class Verdicts {
 
     /** A node waits a few seconds for elections and silent nodes, and may have to finish an earlier check first. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
-    private static final short VERSION = 0;
 
     private Verdicts() {}
 
@@ -62,9 +59,13 @@ public final class Verdicts {
     private static Optional<Verdict> ask(ClusterClient cluster, Node node) throws IOException {
         // A node that is frozen fails this short handshake, and is not waited for any longer.
         cluster.connect(node, EarlierRelease.TIMEOUT).close();
-        try (KafkaConnection connection = cluster.connect(node, TIMEOUT)) {
-            return VerdictJson.in(connection.call(
-                    ApiKeys.DESCRIBE_CLUSTER, VERSION, VerdictJson.request(), DescribeClusterResponseData.class));
+        try {
+            return Optional.of(AdminApiClient.send(cluster, node, AdminApis.HEALTH, Nothing.INSTANCE, TIMEOUT));
+        } catch (AdminException e) {
+            if (e.isUnsupported()) {
+                return Optional.empty();
+            }
+            throw new IOException(e.reason(), e);
         }
     }
 }

@@ -7,7 +7,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Verdicts;
-import io.barnabas.net.broker.health.VerdictJson;
+import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.broker.health.rules.Finding;
 import io.barnabas.net.broker.health.rules.HealthRule;
 import io.barnabas.net.broker.health.rules.Severity;
@@ -66,7 +66,7 @@ public final class StatusCommand implements Callable<Integer> {
                     : Optional.empty();
         }
         if (output.format() == Output.Format.JSON) {
-            output.one(out, VerdictJson.fields(verdict));
+            output.one(out, ReportJson.fields(verdict));
         } else {
             lines(verdict, Instant.now()).forEach(out::println);
             balance.map(BalanceText::statusLines).orElse(List.of()).forEach(out::println);

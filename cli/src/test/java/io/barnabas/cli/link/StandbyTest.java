@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.cli.Run;
 import io.barnabas.cli.secure.ClientSettings;
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.common.config.DrainMark;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
 import io.barnabas.net.feature.copy.link.message.LinkView;
@@ -148,10 +150,10 @@ class StandbyTest {
 
     private static void awaitMirrorTopics(String link, String... topics) {
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(LinkClient.ask(
+                .untilAsserted(() -> assertThat(AdminApiClient.ask(
                                         new ClusterClient(STANDBY.bootstrap()),
-                                        LinkRequest.of(LinkRequest.Action.DESCRIBE, link),
-                                        LinkView.class)
+                                        AdminApis.LINK_DESCRIBE,
+                                        LinkRequest.of(link))
                                 .topics())
                         .extracting(LinkView.Topic::name)
                         .contains(topics));

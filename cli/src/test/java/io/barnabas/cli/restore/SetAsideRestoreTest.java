@@ -7,9 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.cli.Run;
 import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.shared.FileTree;
-import io.barnabas.net.admin.message.SetAsideMessages;
-import io.barnabas.net.admin.message.SetAsideMessages.Action;
-import io.barnabas.net.admin.message.SetAsideMessages.Part;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.SetAsideMessages.Query;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import java.io.IOException;
@@ -28,8 +26,6 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.message.DescribeLogDirsResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -218,13 +214,8 @@ class SetAsideRestoreTest {
     @Test
     void servesOnlyFilesWithBatches() throws IOException {
         try (KafkaConnection connection = node.connect()) {
-            DescribeLogDirsResponseData response = connection.call(
-                    ApiKeys.DESCRIBE_LOG_DIRS,
-                    (short) 4,
-                    SetAsideMessages.request(new Query(Action.READ, List.of("1"), "../partition.properties", 0)),
-                    DescribeLogDirsResponseData.class);
-
-            assertThatThrownBy(() -> SetAsideMessages.answerIn(response, Part.class))
+            assertThatThrownBy(() -> AdminApis.SET_ASIDE_READ.call(
+                            connection, new Query(List.of("1"), "../partition.properties", 0)))
                     .hasMessageContaining("no file of that name");
         }
     }

@@ -2,7 +2,9 @@ package io.barnabas.chaos.run.load;
 
 import io.barnabas.chaos.rules.history.Answer;
 import io.barnabas.chaos.rules.history.Call;
-import io.barnabas.net.broker.health.VerdictJson;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.broker.health.rules.Verdict;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
@@ -64,12 +67,7 @@ public final class HealthPoller implements Workload {
     private void ask(int client, String address, NodeConnection connection) {
         long operation = ledger.invoked(client, new Call.Health(address));
         try {
-            Verdict verdict = VerdictJson.in(connection
-                            .ask(
-                                    new DescribeClusterRequest.Builder(VerdictJson.request()),
-                                    DescribeClusterResponse.class)
-                            .data())
-                    .orElseThrow(() -> new IOException("the node runs an earlier release, which has no verdict"));
+            Verdict verdict = verdictOf(connection);
             ledger.answered(
                     operation,
                     new Answer.Health(
@@ -104,5 +102,16 @@ public final class HealthPoller implements Workload {
     @Override
     public void close() {
         workers.interrupt();
+    }
+
+    private static Verdict verdictOf(NodeConnection connection) throws IOException {
+        var request = (DescribeClusterRequestData) AdminApis.HEALTH.request(Nothing.INSTANCE);
+        try {
+            return AdminApis.HEALTH.answerIn(connection
+                    .ask(new DescribeClusterRequest.Builder(request), DescribeClusterResponse.class)
+                    .data());
+        } catch (AdminException e) {
+            throw new IOException(e.reason(), e);
+        }
     }
 }

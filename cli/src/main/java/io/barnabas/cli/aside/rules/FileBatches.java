@@ -1,7 +1,6 @@
 package io.barnabas.cli.aside.rules;
 
-import io.barnabas.net.admin.message.SetAsideMessages.Answer;
-import io.barnabas.net.admin.message.SetAsideMessages.Part;
+import io.barnabas.net.admin.message.SetAsideMessages.Batches;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -81,7 +80,7 @@ final class FileBatches {
         if (position == 0 && file.getKey() > readTo && lastFault == null) {
             lastFault = "the data before " + file.getValue() + " is missing";
         }
-        Answer<Part> part = source.read(file.getValue(), position);
+        Batches part = source.read(file.getValue(), position);
         for (RecordBatch batch : MemoryRecords.readableRecords(part.batches()).batches()) {
             items.add(new Item(batch, lastFault));
             lastFault = null;

@@ -1,11 +1,10 @@
 package io.barnabas.cli.aside.rules;
 
-import io.barnabas.net.admin.message.SetAsideMessages.Answer;
-import io.barnabas.net.admin.message.SetAsideMessages.Part;
+import io.barnabas.net.admin.message.SetAsideMessages.Batches;
 
 /** Access to the files of one set-aside log. */
 @FunctionalInterface
 public interface LogFiles {
 
-    Answer<Part> read(String file, long position);
+    Batches read(String file, long position);
 }

@@ -1,12 +1,10 @@
 package io.barnabas.cli.bench.compare;
 
-import io.barnabas.cli.link.LinkClient;
+import io.barnabas.cli.shared.AdminApiClient;
 import io.barnabas.cli.shared.ClusterClient;
-import io.barnabas.net.feature.copy.link.message.LinkChange;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
 import io.barnabas.net.feature.copy.link.message.LinkSpec;
-import io.barnabas.net.feature.copy.link.message.LinkView;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +25,11 @@ public interface Copier {
             UUID id = UUID.randomUUID();
             LinkSpec spec =
                     new LinkSpec(id, List.of(source.bootstrap().split(",")), Map.of(), List.of(topic), null, false);
-            LinkClient.ask(standby, LinkRequest.of(Action.CREATE, run, spec), LinkChange.class);
+            AdminApiClient.ask(standby, AdminApis.LINK_CREATE, LinkRequest.of(run, spec));
             return new Copying(
                     topic,
                     List.of(),
-                    () -> LinkClient.ask(standby, LinkRequest.of(Action.DELETE, run, id), LinkView.All.class));
+                    () -> AdminApiClient.ask(standby, AdminApis.LINK_DELETE, LinkRequest.of(run, id)));
         }
     };
 

@@ -3,7 +3,7 @@ package io.barnabas.cli.aside.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.net.admin.message.SetAsideMessages.Answer;
+import io.barnabas.net.admin.message.SetAsideMessages.Batches;
 import io.barnabas.net.admin.message.SetAsideMessages.Contents;
 import io.barnabas.net.admin.message.SetAsideMessages.Part;
 import io.barnabas.net.feature.backup.read.Gap;
@@ -48,12 +48,12 @@ class RestorableLogTest {
         return log(segment == null ? Map.of() : Map.of(0L, segment), journal, 0, 0);
     }
 
-    private static Answer<Part> read(String file, long position) {
+    private static Batches read(String file, long position) {
         String[] words = file.split(" ", -1);
         String word = words[(int) position];
         long next = position + 1 < words.length ? position + 1 : -1;
         if (word.equals("x")) {
-            return new Answer<>(new Part("damaged", next), ByteBuffer.allocate(0));
+            return new Batches(new Part("damaged", next), ByteBuffer.allocate(0));
         }
         long offset = Long.parseLong(word.replaceAll("\\D", ""));
         SimpleRecord record = new SimpleRecord(1, word.getBytes(StandardCharsets.UTF_8));
@@ -70,7 +70,7 @@ class RestorableLogTest {
                                 word.endsWith("c") ? ControlRecordType.COMMIT : ControlRecordType.ABORT, 0));
             default -> MemoryRecords.withRecords(offset, Compression.NONE, word.endsWith("e") ? 1 : 0, record);
         };
-        return new Answer<>(new Part(null, next), batch.buffer());
+        return new Batches(new Part(null, next), batch.buffer());
     }
 
     private static List<Long> copy(RestorableLog log, long from) throws IOException {

@@ -5,6 +5,7 @@ import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.group.GroupCoordinator;
+import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.admin.report.StorageCondition;
@@ -29,6 +30,16 @@ public interface Broker {
 
     /** The metadata quorum, which has the authoritative state of the cluster. */
     MetadataQuorum quorum();
+
+    /** Whether this node leads the metadata quorum, as far as it knows. */
+    default boolean leadsQuorum() {
+        return quorum().status().leader() == nodeId();
+    }
+
+    /** The node that leads the metadata quorum; empty while this node knows none. */
+    default Optional<NodeInfo> quorumLeader() {
+        return quorum().image().node(quorum().status().leader());
+    }
 
     /** The groups and transactions that this node coordinates. */
     GroupCoordinator groups();

@@ -1,6 +1,9 @@
 package io.barnabas.net.broker;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminApi;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import java.net.InetAddress;
@@ -25,6 +28,42 @@ public interface Peers {
      */
     CompletableFuture<ApiMessage> ask(
             NodeInfo node, Visitor visitor, short version, ApiMessage request, Duration timeout);
+
+    /**
+     * Sends an admin request to a node, which may be this one. That node does not check permissions, and does not forward it.
+     *
+     * @return the answer; fails with an {@link AdminException}, which is retriable if the node does not respond
+     */
+    default <Q, A> CompletableFuture<A> ask(NodeInfo node, AdminApi<Q, A> api, Q request, Duration timeout) {
+        return answerOf(node, api, ask(node, api.carrier().version(), api.request(request), timeout));
+    }
+
+    /** Sends an admin request on behalf of a visitor, whose permissions the node checks. */
+    default <Q, A> CompletableFuture<A> ask(
+            NodeInfo node, Visitor visitor, AdminApi<Q, A> api, Q request, Duration timeout) {
+        return answerOf(node, api, ask(node, visitor, api.carrier().version(), api.request(request), timeout));
+    }
+
+    /** Answers may be large, and are not parsed on the event loop that receives them. */
+    private static <A> CompletableFuture<A> answerOf(
+            NodeInfo node, AdminApi<?, A> api, CompletableFuture<ApiMessage> asked) {
+        return asked.handleAsync(
+                (response, failure) -> {
+                    if (failure != null) {
+                        throw AdminException.unavailable(
+                                "node " + node.id() + " does not respond: " + Causes.message(failure));
+                    }
+                    try {
+                        return api.answerIn(response);
+                    } catch (AdminException e) {
+                        throw e.isUnsupported()
+                                ? new AdminException(
+                                        e.status(), "node " + node.id() + " must be upgraded: " + e.reason())
+                                : e;
+                    }
+                },
+                Thread::startVirtualThread);
+    }
 
     /** Requests a page of another node's console. */
     CompletableFuture<PageAnswer> ask(NodeInfo node, PageQuestion page, Duration timeout);

@@ -3,7 +3,9 @@ package io.barnabas.net.node;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.admin.AdminDispatcher;
 import io.barnabas.net.broker.api.cluster.AddRaftVoterHandler;
 import io.barnabas.net.broker.api.cluster.ApiVersionsHandler;
 import io.barnabas.net.broker.api.cluster.DescribeClusterHandler;
@@ -61,8 +63,10 @@ import io.barnabas.net.broker.api.topic.DescribeTopicPartitionsHandler;
 import io.barnabas.net.broker.api.topic.ElectLeadersHandler;
 import io.barnabas.net.broker.api.topic.ListPartitionReassignmentsHandler;
 import io.barnabas.net.broker.api.topic.MetadataHandler;
+import io.barnabas.net.broker.api.topic.SetAsideRequests;
 import io.barnabas.net.broker.api.transaction.AddOffsetsToTxnHandler;
 import io.barnabas.net.broker.api.transaction.AddPartitionsToTxnHandler;
+import io.barnabas.net.broker.api.transaction.DescribeProducersHandler;
 import io.barnabas.net.broker.api.transaction.DescribeTransactionsHandler;
 import io.barnabas.net.broker.api.transaction.EndTxnHandler;
 import io.barnabas.net.broker.api.transaction.InitProducerIdHandler;
@@ -72,11 +76,12 @@ import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.Gate;
+import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.feature.balance.BalanceRequests;
 import io.barnabas.net.feature.balance.Balancer;
-import io.barnabas.net.feature.copy.link.LinkRequests;
 import io.barnabas.net.feature.copy.link.LinkService;
+import io.barnabas.net.feature.delay.Schedulers;
 import io.barnabas.net.feature.delay.WaitingRecordsHandler;
 import io.barnabas.net.feature.find.FindRequests;
 import io.barnabas.net.feature.schema.SchemaRegistry;
@@ -93,6 +98,7 @@ import io.barnabas.net.feature.share.api.ShareGroupHeartbeatHandler;
 import io.barnabas.net.feature.share.api.WriteShareGroupStateHandler;
 import io.barnabas.net.feature.telemetry.GetTelemetrySubscriptionsHandler;
 import io.barnabas.net.feature.telemetry.PushTelemetryHandler;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -102,7 +108,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
@@ -110,7 +115,6 @@ import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
-import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -142,7 +146,7 @@ public final class KafkaApis {
                 new FindRequests(broker, schemas, DecompressionBudget.alone(), ClientQuotas.NONE),
                 new Balancer(broker),
                 new LinkService(broker),
-                WaitingRecordsHandler.Source.NONE,
+                new Schedulers(broker, Path.of("schedules")),
                 new ShareSessions(broker),
                 logins);
     }
@@ -155,11 +159,19 @@ public final class KafkaApis {
             FindRequests finds,
             Balancer balancer,
             LinkService linkService,
-            WaitingRecordsHandler.Source waiting,
+            Schedulers schedulers,
             ShareSessions shares,
             Executor logins) {
-        LinkRequests links = new LinkRequests(broker, linkService);
+
         BalanceRequests balancing = new BalanceRequests(broker, balancer);
+        AdminDispatcher admin = new AdminDispatcher(broker);
+        HealthCheck health = new HealthCheck(broker);
+        admin.serve(AdminApis.HEALTH, (context, _) -> health.verdict(context.access()));
+        admin.serve(AdminApis.FIND, finds);
+        admin.serve(AdminApis.WAITING_RECORDS, new WaitingRecordsHandler(broker, schedulers));
+        new SetAsideRequests(broker).register(admin);
+        balancing.register(admin);
+        linkService.register(admin);
         MetadataHandler metadata = new MetadataHandler(broker);
         List<Api<?, ?>> served = new ArrayList<>(List.of(
                 api(
@@ -296,17 +308,13 @@ public final class KafkaApis {
                         0,
                         1,
                         Gate.cluster(Operation.ALTER),
-                        links.before(
-                                new AlterPartitionReassignmentsHandler(broker, balancing),
-                                AlterPartitionReassignmentsResponseData::new)),
+                        new AlterPartitionReassignmentsHandler(broker)),
                 longApi(
                         ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                         0,
                         0,
                         Gate.cluster(Operation.DESCRIBE),
-                        links.before(
-                                new ListPartitionReassignmentsHandler(broker, balancing),
-                                ListPartitionReassignmentsResponseData::new)),
+                        new ListPartitionReassignmentsHandler(broker)),
                 longApi(
                         ApiKeys.ALTER_REPLICA_LOG_DIRS,
                         1,
@@ -335,12 +343,7 @@ public final class KafkaApis {
                         1,
                         Gate.cluster(Operation.CLUSTER_ACTION),
                         new EndQuorumEpochHandler(broker)),
-                longApi(
-                        ApiKeys.DESCRIBE_PRODUCERS,
-                        0,
-                        0,
-                        Gate.open(),
-                        finds.before(new WaitingRecordsHandler(broker, waiting))),
+                longApi(ApiKeys.DESCRIBE_PRODUCERS, 0, 0, Gate.open(), new DescribeProducersHandler(broker)),
                 api(ApiKeys.UPDATE_FEATURES, 0, 2, Gate.cluster(Operation.ALTER), new UpdateFeaturesHandler(broker))));
         served.addAll(ofSecurity(broker));
         served.addAll(ofShareGroups(broker, shares));
@@ -350,7 +353,8 @@ public final class KafkaApis {
         served.add(api(ApiKeys.SASL_HANDSHAKE, 0, 1, Gate.open(), new SaslHandshakeHandler()));
         served.add(api(ApiKeys.SASL_AUTHENTICATE, 0, 2, Gate.open(), new SaslAuthenticateHandler(logins)));
         served.add(api(ApiKeys.API_VERSIONS, 0, 5, Gate.open(), new ApiVersionsHandler(broker, served)));
-        return new ApiTable(served);
+        return new ApiTable(
+                served.stream().<Api<?, ?>>map(api -> admin.addTo(api)).toList());
     }
 
     /** The APIs of access rules, users, delegation tokens and quotas. */

@@ -151,7 +151,7 @@ final class NodeStartup {
                         new FindRequests(broker, schemas, broker.recordMemory().unpacking(), quotas),
                         balancer,
                         linkService,
-                        schedulers::list,
+                        schedulers,
                         shares,
                         logins),
                 access,

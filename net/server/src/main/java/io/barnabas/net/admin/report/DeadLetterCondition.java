@@ -1,7 +1,7 @@
 package io.barnabas.net.admin.report;
 
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -19,7 +19,6 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 public record DeadLetterCondition(
         String group, String topic, int partition, long offset, long records, String destination, String reason) {
 
-    private static final int TAG = 10_052;
     private static final int MAX_REPORTED = 20;
 
     /** Adds the first few conditions of a node to a response. */
@@ -32,12 +31,12 @@ public record DeadLetterCondition(
                             .thenComparing(DeadLetterCondition::group))
                     .limit(MAX_REPORTED)
                     .toList();
-            new TaggedFields(response.unknownTaggedFields()).add(TAG, ReportJson.write(first));
+            Tags.DEAD_LETTERS.put(response, ReportJson.write(first));
         }
     }
 
     public static List<DeadLetterCondition> in(DescribeLogDirsResponseData response) {
-        String json = new TaggedFields(response.unknownTaggedFields()).text(TAG).orElse("[]");
+        String json = Tags.DEAD_LETTERS.text(response).orElse("[]");
         try {
             return List.of(ReportJson.read(json, DeadLetterCondition[].class));
         } catch (IOException e) {

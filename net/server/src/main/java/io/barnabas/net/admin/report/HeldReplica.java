@@ -1,6 +1,6 @@
 package io.barnabas.net.admin.report;
 
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +13,8 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * A replica that a node has, whether the metadata lists it or not. In the response to a request for {@link ReplicaRemains},
- * the tagged field 10099 has the two halves of its partition id, its incarnation, and its start offset.
+ * A replica that a node has, whether the metadata lists it or not. The response to a survey
+ * ({@link ReplicaRemains}) identifies it.
  *
  * @param name the partition's name as the replica has stored it, such as {@code orders:0}
  * @param incarnation negative if the node has lost its record of it
@@ -32,8 +32,6 @@ public record HeldReplica(
         long committedOffset,
         Optional<String> offlineDirectory) {
 
-    private static final int IDENTITY_TAG = 10_099;
-
     /** Returns the request for all replicas of a node. */
     public static DescribeLogDirsRequestData request() {
         return ReplicaRemains.request(List.of()).setTopics(null);
@@ -41,13 +39,12 @@ public record HeldReplica(
 
     /** Adds a replica's identity to its description. */
     public static void addTo(DescribeLogDirsPartition described, UUID partitionId, long incarnation, long startOffset) {
-        new TaggedFields(described.unknownTaggedFields())
-                .add(
-                        IDENTITY_TAG,
-                        partitionId.getMostSignificantBits(),
-                        partitionId.getLeastSignificantBits(),
-                        incarnation,
-                        startOffset);
+        Tags.REPLICA_IDENTITY.put(
+                described,
+                partitionId.getMostSignificantBits(),
+                partitionId.getLeastSignificantBits(),
+                incarnation,
+                startOffset);
     }
 
     /** Returns the replicas in a node's response. */
@@ -67,8 +64,8 @@ public record HeldReplica(
 
     private static HeldReplica of(
             int node, String topic, DescribeLogDirsPartition described, Optional<String> offline) {
-        LongBuffer identity = new TaggedFields(described.unknownTaggedFields())
-                .numbers(IDENTITY_TAG, 4)
+        LongBuffer identity = Tags.REPLICA_IDENTITY
+                .numbers(described, 4)
                 .orElseThrow(() -> new IllegalStateException("node " + node + " runs an earlier release; upgrade it"));
         ReplicaRemains remains = ReplicaRemains.of(described);
         return new HeldReplica(

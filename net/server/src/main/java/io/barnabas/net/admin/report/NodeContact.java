@@ -1,6 +1,6 @@
 package io.barnabas.net.admin.report;
 
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -24,9 +24,6 @@ import org.apache.kafka.common.requests.ResponseHeader;
 public record NodeContact(int nodeId, String address, Optional<String> clusterId) {
 
     private static final String SOFTWARE = "barnabas-join";
-    private static final int NODE_TAG = 10_001;
-    private static final int ADDRESS_TAG = 10_002;
-    private static final int CLUSTER_TAG = 10_003;
     private static final int MAX_RESPONSE_BYTES = 1 << 16;
 
     public static boolean isRequested(ApiVersionsRequestData request) {
@@ -34,10 +31,9 @@ public record NodeContact(int nodeId, String address, Optional<String> clusterId
     }
 
     public void addTo(ApiVersionsResponseData response) {
-        TaggedFields fields = new TaggedFields(response.unknownTaggedFields());
-        fields.add(NODE_TAG, nodeId);
-        fields.add(ADDRESS_TAG, address);
-        clusterId.ifPresent(id -> fields.add(CLUSTER_TAG, id));
+        Tags.CONTACT_NODE.put(response, nodeId);
+        Tags.CONTACT_ADDRESS.put(response, address);
+        clusterId.ifPresent(id -> Tags.CONTACT_CLUSTER.put(response, id));
     }
 
     /** Asks the node at the other end of a socket; empty when that is a Kafka broker, or a node of an earlier release. */
@@ -70,9 +66,11 @@ public record NodeContact(int nodeId, String address, Optional<String> clusterId
 
     /** Reads the contact in a response; empty when it has none. */
     public static Optional<NodeContact> in(ApiVersionsResponseData response) {
-        TaggedFields fields = new TaggedFields(response.unknownTaggedFields());
-        return fields.numbers(NODE_TAG, 1)
-                .flatMap(node -> fields.text(ADDRESS_TAG)
-                        .map(address -> new NodeContact((int) node.get(0), address, fields.text(CLUSTER_TAG))));
+        return Tags.CONTACT_NODE
+                .numbers(response, 1)
+                .flatMap(node -> Tags.CONTACT_ADDRESS
+                        .text(response)
+                        .map(address ->
+                                new NodeContact((int) node.get(0), address, Tags.CONTACT_CLUSTER.text(response))));
     }
 }

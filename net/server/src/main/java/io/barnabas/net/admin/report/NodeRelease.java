@@ -1,14 +1,13 @@
 package io.barnabas.net.admin.report;
 
 import io.barnabas.metadata.rules.image.FeatureLevels;
-import java.nio.charset.StandardCharsets;
+import io.barnabas.net.admin.field.Tags;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.SupportedFeatureKey;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
  * The release that a node runs, and the highest feature level that it supports. ApiVersions tells the levels to all clients,
@@ -32,7 +31,6 @@ public record NodeRelease(Optional<String> version, int newestLevel) {
     public static final int BALANCING_LEVEL = FeatureLevels.Feature.BALANCING.level();
 
     private static final String ASKER = "barnabas";
-    private static final int VERSION_TAG = 10_000;
 
     /** Returns the features that a cluster gets when its feature level rises, in words. */
     public static List<String> added(int fromLevel, int toLevel) {
@@ -56,18 +54,13 @@ public record NodeRelease(Optional<String> version, int newestLevel) {
     /** Adds this program's release to a response, if the request was made by {@link #question}. */
     public static void tell(ApiVersionsRequestData request, ApiVersionsResponseData response) {
         if (request.clientSoftwareName().equals(ASKER)) {
-            response.unknownTaggedFields().add(new RawTaggedField(VERSION_TAG, own().getBytes(StandardCharsets.UTF_8)));
+            Tags.RELEASE.put(response, own());
         }
     }
 
     /** Reads the release from a node's response. */
     public static NodeRelease of(ApiVersionsResponseData answer) {
         SupportedFeatureKey levels = answer.supportedFeatures().find(FeatureLevels.NAME);
-        return new NodeRelease(
-                answer.unknownTaggedFields().stream()
-                        .filter(field -> field.tag() == VERSION_TAG)
-                        .map(field -> new String(field.data(), StandardCharsets.UTF_8))
-                        .findFirst(),
-                levels == null ? FeatureLevels.OLDEST : levels.maxVersion());
+        return new NodeRelease(Tags.RELEASE.text(answer), levels == null ? FeatureLevels.OLDEST : levels.maxVersion());
     }
 }

@@ -3,7 +3,7 @@ package io.barnabas.net.admin.report;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.RemoteStatus;
 import io.barnabas.log.RemoteStatus.Cause;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,25 +16,13 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 /**
  * The condition of a tiered partition, which its leader adds to the {@link ReplicaCondition} in a DescribeLogDirs response.
  *
- * <pre>
- *   tag 10004   log start, local start and remote end offset, remote bytes, segments, pending bytes, lag in
- *               milliseconds, 1 if producers are refused (8 each, big-endian)
- *   tag 10005   the name of the cause, UTF-8
- *   tag 10006   the trouble, UTF-8
- *   tag 10007   why reads fail, UTF-8
- * </pre>
- *
  * @param startOffset the log start offset; a lower bound unless {@link #knowsStart}
  * @param localStartOffset the first offset on the leader's disk
  * @param localBytes bytes on the leader's disk
  */
 public record RemoteCondition(long startOffset, long localStartOffset, long localBytes, RemoteStatus status) {
 
-    private static final int NUMBERS_TAG = 10_004;
     private static final int NUMBERS = 8;
-    private static final int CAUSE_TAG = 10_005;
-    private static final int TROUBLE_TAG = 10_006;
-    private static final int READ_FAILURE_TAG = 10_007;
 
     /** Returns a replica's condition; empty unless it leads a tiered partition. */
     public static Optional<RemoteCondition> of(PartitionReplica replica) {
@@ -62,8 +50,8 @@ public record RemoteCondition(long startOffset, long localStartOffset, long loca
     }
 
     private static Optional<RemoteCondition> read(DescribeLogDirsPartition described) {
-        TaggedFields fields = new TaggedFields(described.unknownTaggedFields());
-        return fields.numbers(NUMBERS_TAG, NUMBERS)
+        return Tags.REMOTE_NUMBERS
+                .numbers(described, NUMBERS)
                 .map(numbers -> new RemoteCondition(
                         numbers.get(),
                         numbers.get(),
@@ -74,11 +62,12 @@ public record RemoteCondition(long startOffset, long localStartOffset, long loca
                                 (int) numbers.get(),
                                 numbers.get(),
                                 numbers.get(),
-                                fields.text(CAUSE_TAG)
+                                Tags.REMOTE_CAUSE
+                                        .text(described)
                                         .map(RemoteCondition::cause)
                                         .orElse(Cause.NONE),
-                                fields.text(TROUBLE_TAG),
-                                fields.text(READ_FAILURE_TAG),
+                                Tags.REMOTE_TROUBLE.text(described),
+                                Tags.REMOTE_READ_FAILURE.text(described),
                                 numbers.get() != 0)));
     }
 
@@ -95,9 +84,8 @@ public record RemoteCondition(long startOffset, long localStartOffset, long loca
         if (version < ReplicaCondition.FIRST_VERSION) {
             return;
         }
-        TaggedFields fields = new TaggedFields(described.unknownTaggedFields());
-        fields.add(
-                NUMBERS_TAG,
+        Tags.REMOTE_NUMBERS.put(
+                described,
                 startOffset,
                 localStartOffset,
                 status.endOffset(),
@@ -107,10 +95,10 @@ public record RemoteCondition(long startOffset, long localStartOffset, long loca
                 status.lagMs(),
                 status.refusesProducers() ? 1 : 0);
         status.trouble().ifPresent(trouble -> {
-            fields.add(CAUSE_TAG, status.cause().name());
-            fields.add(TROUBLE_TAG, trouble);
+            Tags.REMOTE_CAUSE.put(described, status.cause().name());
+            Tags.REMOTE_TROUBLE.put(described, trouble);
         });
-        status.readFailure().ifPresent(failure -> fields.add(READ_FAILURE_TAG, failure));
+        status.readFailure().ifPresent(failure -> Tags.REMOTE_READ_FAILURE.put(described, failure));
     }
 
     /** Whether the leader has read the manifest, and so knows what is uploaded. */

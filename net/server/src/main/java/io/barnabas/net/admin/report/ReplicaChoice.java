@@ -1,5 +1,6 @@
 package io.barnabas.net.admin.report;
 
+import io.barnabas.net.admin.field.Tags;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -12,26 +13,20 @@ import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitionsCollection;
 import org.apache.kafka.common.message.ElectLeadersResponseData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/**
- * The replica that an unclean election of ElectLeaders shall choose, as the request carries it beside Kafka's own fields: in
- * tagged field 10000, a node id of 4 bytes, big-endian. Without it the replica with the longest log is chosen.
- */
+/** The replica that an unclean election of ElectLeaders shall choose. By default it is the one with the longest log. */
 public final class ReplicaChoice {
 
     /** The first version of ElectLeaders that has tagged fields. */
     public static final short FIRST_VERSION = 2;
 
-    private static final int NODE_TAG = 10_000;
-
     private ReplicaChoice() {}
 
     /** Returns the node that a request names. */
     public static OptionalInt of(ElectLeadersRequestData request) {
-        return request.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == NODE_TAG && field.size() == Integer.BYTES)
-                .mapToInt(field -> ByteBuffer.wrap(field.data()).getInt())
+        return Tags.CHOSEN_NODE.bytes(request).stream()
+                .filter(data -> data.length == Integer.BYTES)
+                .mapToInt(data -> ByteBuffer.wrap(data).getInt())
                 .findFirst();
     }
 
@@ -65,9 +60,7 @@ public final class ReplicaChoice {
 
     /** Adds the chosen node to a request. */
     public static void add(ElectLeadersRequestData request, int node) {
-        request.unknownTaggedFields()
-                .add(new RawTaggedField(
-                        NODE_TAG,
-                        ByteBuffer.allocate(Integer.BYTES).putInt(node).array()));
+        Tags.CHOSEN_NODE.put(
+                request, ByteBuffer.allocate(Integer.BYTES).putInt(node).array());
     }
 }

@@ -1,31 +1,19 @@
 package io.barnabas.net.admin.report;
 
+import io.barnabas.net.admin.field.Tags;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData.DescribableLogDirTopic;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
  * The condition of a replica, such as its failure or a copy under way, as a DescribeLogDirs response carries it beside
  * Kafka's own fields: in tagged fields (KIP-482), which clients that do not know them skip.
- *
- * <pre>
- *   tag 10000   why the replica stopped, UTF-8
- *   tag 10001   the bulk copy of its leader's log: from, next and last offset, bytes so far (8 each, big-endian)
- *   tag 10002   where its log ends: leader epoch of the last batch (4) and log end offset (8)
- *   tag 10003   when all its batches were last read and found whole, in milliseconds since 1970 (8)
- * </pre>
- *
- * <p>{@link RemoteCondition} has the tags that follow.
  *
  * @param failure why the replica stopped, empty when it is well
  * @param copy how far a bulk copy has come, empty when there is none
@@ -37,10 +25,7 @@ public record ReplicaCondition(Optional<String> failure, Optional<Copy> copy, Op
     /** The first version of DescribeLogDirs that has tagged fields. */
     public static final short FIRST_VERSION = 2;
 
-    private static final int FAILURE_TAG = 10_000;
-    private static final int CATCH_UP_TAG = 10_001;
-    private static final int END_TAG = 10_002;
-    private static final int VERIFIED_TAG = 10_003;
+    private static final int END_BYTES = Integer.BYTES + Long.BYTES;
 
     /**
      * A bulk copy of the leader's log.
@@ -80,24 +65,20 @@ public record ReplicaCondition(Optional<String> failure, Optional<Copy> copy, Op
 
     /** Reads the condition from the description of a replica. */
     public static ReplicaCondition of(DescribeLogDirsPartition described) {
-        Optional<String> failure = Optional.empty();
-        Optional<Copy> copy = Optional.empty();
-        Optional<End> end = Optional.empty();
-        long verifiedAtMs = 0;
-        for (RawTaggedField field : described.unknownTaggedFields()) {
-            if (field.tag() == FAILURE_TAG) {
-                failure = Optional.of(new String(field.data(), StandardCharsets.UTF_8));
-            } else if (field.tag() == CATCH_UP_TAG && field.size() == 4 * Long.BYTES) {
-                ByteBuffer data = ByteBuffer.wrap(field.data());
-                copy = Optional.of(new Copy(data.getLong(), data.getLong(), data.getLong(), data.getLong()));
-            } else if (field.tag() == END_TAG && field.size() == Integer.BYTES + Long.BYTES) {
-                ByteBuffer data = ByteBuffer.wrap(field.data());
-                end = Optional.of(new End(data.getInt(), data.getLong()));
-            } else if (field.tag() == VERIFIED_TAG && field.size() == Long.BYTES) {
-                verifiedAtMs = ByteBuffer.wrap(field.data()).getLong();
-            }
-        }
-        return new ReplicaCondition(failure, copy, end, verifiedAtMs);
+        return new ReplicaCondition(
+                Tags.REPLICA_FAILURE.text(described),
+                Tags.REPLICA_COPY
+                        .numbers(described, 4)
+                        .map(copy -> new Copy(copy.get(), copy.get(), copy.get(), copy.get())),
+                Tags.REPLICA_END
+                        .bytes(described)
+                        .filter(data -> data.length == END_BYTES)
+                        .map(ByteBuffer::wrap)
+                        .map(data -> new End(data.getInt(), data.getLong())),
+                Tags.REPLICA_VERIFIED
+                        .numbers(described, 1)
+                        .map(time -> time.get())
+                        .orElse(0L));
     }
 
     /** Adds the condition to a description, when the version of the response has tagged fields. */
@@ -105,28 +86,17 @@ public record ReplicaCondition(Optional<String> failure, Optional<Copy> copy, Op
         if (version < FIRST_VERSION) {
             return;
         }
-        List<RawTaggedField> fields = new ArrayList<>();
-        failure.ifPresent(
-                reason -> fields.add(new RawTaggedField(FAILURE_TAG, reason.getBytes(StandardCharsets.UTF_8))));
-        copy.ifPresent(progress -> fields.add(new RawTaggedField(
-                CATCH_UP_TAG,
-                ByteBuffer.allocate(4 * Long.BYTES)
-                        .putLong(progress.fromOffset())
-                        .putLong(progress.offset())
-                        .putLong(progress.targetOffset())
-                        .putLong(progress.bytes())
-                        .array())));
-        end.ifPresent(last -> fields.add(new RawTaggedField(
-                END_TAG,
-                ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+        failure.ifPresent(reason -> Tags.REPLICA_FAILURE.put(described, reason));
+        copy.ifPresent(one ->
+                Tags.REPLICA_COPY.put(described, one.fromOffset(), one.offset(), one.targetOffset(), one.bytes()));
+        end.ifPresent(last -> Tags.REPLICA_END.put(
+                described,
+                ByteBuffer.allocate(END_BYTES)
                         .putInt(last.epoch())
                         .putLong(last.offset())
-                        .array())));
+                        .array()));
         if (verifiedAtMs > 0) {
-            fields.add(new RawTaggedField(
-                    VERIFIED_TAG,
-                    ByteBuffer.allocate(Long.BYTES).putLong(verifiedAtMs).array()));
+            Tags.REPLICA_VERIFIED.put(described, verifiedAtMs);
         }
-        described.unknownTaggedFields().addAll(fields);
     }
 }

@@ -1,6 +1,6 @@
 package io.barnabas.net.admin.report;
 
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.ReplicaCondition.End;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,10 +12,8 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
 
 /**
- * The records that a replica would bring into the recovery of its partition. A DescribeLogDirs request with the tagged field
- * 10100 makes the node read the logs of its failed replicas before it answers. Each of those then has the same tag, with
- * three numbers of 8 bytes: the epoch of the last undamaged batch, the offset after it, and the number of lost offsets
- * below. Nodes of earlier releases skip the field.
+ * The records that a replica would bring into the recovery of its partition. A DescribeLogDirs request with
+ * {@link Tags#SURVEY} makes the node read the logs of its failed replicas before it answers.
  *
  * @param end where the readable part of the log ends
  * @param lostOffsets the number of offsets below the end that cannot be read
@@ -23,26 +21,23 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
  */
 public record ReplicaRemains(ReplicaCondition condition, End end, long lostOffsets, boolean isKnown) {
 
-    private static final int SURVEY_TAG = 10_100;
     private static final End NOTHING = new End(-1, 0);
 
     /** Returns the request for some partitions. */
     public static DescribeLogDirsRequestData request(Collection<TopicPartition> partitions) {
         DescribeLogDirsRequestData request = ReplicaCondition.request(partitions);
-        new TaggedFields(request.unknownTaggedFields()).add(SURVEY_TAG, 1);
+        Tags.SURVEY.put(request, 1);
         return request;
     }
 
     /** Whether a request asks to read the logs of failed replicas. */
     public static boolean isAskedFor(DescribeLogDirsRequestData request) {
-        return new TaggedFields(request.unknownTaggedFields())
-                .numbers(SURVEY_TAG, 1)
-                .isPresent();
+        return Tags.SURVEY.numbers(request, 1).isPresent();
     }
 
-    /** Adds what can be read of a failed replica to its description, after all other tagged fields. */
+    /** Adds what can be read of a failed replica to its description. */
     public static void addTo(DescribeLogDirsPartition described, End end, long lostOffsets) {
-        new TaggedFields(described.unknownTaggedFields()).add(SURVEY_TAG, end.epoch(), end.offset(), lostOffsets);
+        Tags.REPLICA_REMAINS.put(described, end.epoch(), end.offset(), lostOffsets);
     }
 
     /** Returns the replicas in one node's response. */
@@ -59,8 +54,8 @@ public record ReplicaRemains(ReplicaCondition condition, End end, long lostOffse
 
     static ReplicaRemains of(DescribeLogDirsPartition described) {
         ReplicaCondition condition = ReplicaCondition.of(described);
-        return new TaggedFields(described.unknownTaggedFields())
-                .numbers(SURVEY_TAG, 3)
+        return Tags.REPLICA_REMAINS
+                .numbers(described, 3)
                 .map(read -> new ReplicaRemains(condition, new End((int) read.get(0), read.get(1)), read.get(2), true))
                 .orElseGet(() -> of(condition));
     }

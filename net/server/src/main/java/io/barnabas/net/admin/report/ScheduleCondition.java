@@ -1,6 +1,6 @@
 package io.barnabas.net.admin.report;
 
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import java.util.Optional;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
 
@@ -23,27 +23,23 @@ public record ScheduleCondition(
     /** The number of records from which a backlog is a warning. Counting ends there. */
     public static final int MAX_BACKLOG = 1_000;
 
-    private static final int NUMBERS_TAG = 10_090;
-    private static final int OBSTACLE_TAG = 10_091;
-
     /** Returns the condition of a schedule topic whose delivery has stopped. */
     public static ScheduleCondition failed(long delivered, String obstacle) {
         return new ScheduleCondition(0, 0, delivered, 0, 0, true, obstacle);
     }
 
-    /** Adds the condition to the description of the leader's replica, which must have all its other fields already. */
+    /** Adds the condition to the description of the leader's replica. */
     public void addTo(DescribeLogDirsPartition described, int version) {
         if (version >= ReplicaCondition.FIRST_VERSION) {
-            TaggedFields fields = new TaggedFields(described.unknownTaggedFields());
-            fields.add(NUMBERS_TAG, waiting, refused, delivered, overdueMs, hasFailed ? 1 : 0, backlog);
-            fields.add(OBSTACLE_TAG, obstacle);
+            Tags.SCHEDULE_NUMBERS.put(described, waiting, refused, delivered, overdueMs, hasFailed ? 1 : 0, backlog);
+            Tags.SCHEDULE_OBSTACLE.put(described, obstacle);
         }
     }
 
     /** Returns the condition; empty unless the replica leads a schedule topic. */
     public static Optional<ScheduleCondition> of(DescribeLogDirsPartition described) {
-        TaggedFields fields = new TaggedFields(described.unknownTaggedFields());
-        return fields.numbers(NUMBERS_TAG, 5)
+        return Tags.SCHEDULE_NUMBERS
+                .numbers(described, 5)
                 .map(numbers -> new ScheduleCondition(
                         numbers.get(0),
                         numbers.get(1),
@@ -51,6 +47,6 @@ public record ScheduleCondition(
                         numbers.get(3),
                         numbers.limit() > 5 ? numbers.get(5) : 0,
                         numbers.get(4) != 0,
-                        fields.text(OBSTACLE_TAG).orElse("")));
+                        Tags.SCHEDULE_OBSTACLE.text(described).orElse("")));
     }
 }

@@ -1,23 +1,20 @@
 package io.barnabas.net.admin.report;
 
 import io.barnabas.log.directory.SetAsideLog;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.common.text.Words;
 import java.util.List;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 
 /**
- * The set-aside logs of a node, in a size that does not depend on their number. A DescribeLogDirs response has the numbers in
- * the tagged field 10113 and the text in 10114, unless there are no such logs.
+ * The set-aside logs of a node, in a size that does not depend on their number. A DescribeLogDirs response has
+ * it unless there are no such logs.
  *
  * @param partitions the names of the first few partitions, as a phrase
  */
 public record SetAsideSummary(long count, long bytes, String partitions) {
 
     public static final SetAsideSummary NONE = new SetAsideSummary(0, 0, "");
-
-    private static final int NUMBERS_TAG = 10_113;
-    private static final int PARTITIONS_TAG = 10_114;
 
     public static SetAsideSummary of(List<SetAsideLog> logs) {
         return new SetAsideSummary(
@@ -30,22 +27,21 @@ public record SetAsideSummary(long count, long bytes, String partitions) {
                         .toList()));
     }
 
-    /** Adds this to a response, after its other tagged fields. */
+    /** Adds this to a response. */
     public void addTo(DescribeLogDirsResponseData response, int version) {
         if (count > 0 && version >= ReplicaCondition.FIRST_VERSION) {
-            TaggedFields fields = new TaggedFields(response.unknownTaggedFields());
-            fields.add(NUMBERS_TAG, count, bytes);
-            fields.add(PARTITIONS_TAG, partitions);
+            Tags.SET_ASIDE_NUMBERS.put(response, count, bytes);
+            Tags.SET_ASIDE_PARTITIONS.put(response, partitions);
         }
     }
 
     public static SetAsideSummary in(DescribeLogDirsResponseData response) {
-        TaggedFields fields = new TaggedFields(response.unknownTaggedFields());
-        return fields.numbers(NUMBERS_TAG, 2)
+        return Tags.SET_ASIDE_NUMBERS
+                .numbers(response, 2)
                 .map(numbers -> new SetAsideSummary(
                         numbers.get(0),
                         numbers.get(1),
-                        fields.text(PARTITIONS_TAG).orElse("")))
+                        Tags.SET_ASIDE_PARTITIONS.text(response).orElse("")))
                 .orElse(NONE);
     }
 }

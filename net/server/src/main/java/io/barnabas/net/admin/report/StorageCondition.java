@@ -1,6 +1,6 @@
 package io.barnabas.net.admin.report;
 
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import java.nio.LongBuffer;
 import java.util.EnumMap;
 import java.util.List;
@@ -15,25 +15,11 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
  * One node's use of the remote storage, which a DescribeLogDirs response carries in tagged fields of its own. A node without
  * {@code storage.url} sends none.
  *
- * <pre>
- *   tag 10000   storage.url, UTF-8
- *   tag 10001   cached bytes, then requests, failures and bytes of each {@link Method} (8 each, big-endian)
- *   tag 10002   time of the last metadata backup in milliseconds since 1970, 0 for none (8)
- *   tag 10003   why the last metadata backup failed, UTF-8
- *   tag 10004   the first unused directories that are kept, a line for each, UTF-8
- * </pre>
- *
  * @param requests the totals since the node started, or since the URL was set
  * @param cachedBytes bytes on the node's disks that are downloaded for consumers
  * @param backup empty on all nodes but the leader of the metadata quorum
  */
 public record StorageCondition(String url, Map<Method, Requests> requests, long cachedBytes, Optional<Backup> backup) {
-
-    private static final int URL_TAG = 10_000;
-    private static final int NUMBERS_TAG = 10_001;
-    private static final int BACKUP_TAG = 10_002;
-    private static final int BACKUP_FAILURE_TAG = 10_003;
-    private static final int KEPT_TAG = 10_004;
 
     /** The kinds of request, as S3 prices them. */
     public enum Method {
@@ -73,14 +59,16 @@ public record StorageCondition(String url, Map<Method, Requests> requests, long 
 
     /** Reads a node's condition; empty when it has no remote storage, or is of an earlier release. */
     public static Optional<StorageCondition> in(DescribeLogDirsResponseData response) {
-        TaggedFields fields = new TaggedFields(response.unknownTaggedFields());
-        Optional<Backup> backup = fields.numbers(BACKUP_TAG, 1)
+        Optional<Backup> backup = Tags.BACKUP_TIME
+                .numbers(response, 1)
                 .map(time -> new Backup(
                         time.get(),
-                        fields.text(BACKUP_FAILURE_TAG),
-                        fields.text(KEPT_TAG).orElse("").lines().toList()));
-        return fields.text(URL_TAG)
-                .flatMap(url -> fields.numbers(NUMBERS_TAG, 1 + 3 * Method.values().length)
+                        Tags.BACKUP_FAILURE.text(response),
+                        Tags.KEPT_DIRECTORIES.text(response).orElse("").lines().toList()));
+        return Tags.STORAGE_URL
+                .text(response)
+                .flatMap(url -> Tags.STORAGE_NUMBERS
+                        .numbers(response, 1 + 3 * Method.values().length)
                         .map(numbers -> read(url, numbers, backup)));
     }
 
@@ -98,19 +86,17 @@ public record StorageCondition(String url, Map<Method, Requests> requests, long 
         if (version < ReplicaCondition.FIRST_VERSION) {
             return;
         }
-        TaggedFields fields = new TaggedFields(response.unknownTaggedFields());
-        fields.add(URL_TAG, url);
+        Tags.STORAGE_URL.put(response, url);
         LongStream totals = Stream.of(Method.values())
                 .map(this::of)
                 .flatMapToLong(one -> LongStream.of(one.count(), one.failures(), one.bytes()));
-        fields.add(
-                NUMBERS_TAG,
-                LongStream.concat(LongStream.of(cachedBytes), totals).toArray());
+        Tags.STORAGE_NUMBERS.put(
+                response, LongStream.concat(LongStream.of(cachedBytes), totals).toArray());
         backup.ifPresent(last -> {
-            fields.add(BACKUP_TAG, last.atMs());
-            last.failure().ifPresent(failure -> fields.add(BACKUP_FAILURE_TAG, failure));
+            Tags.BACKUP_TIME.put(response, last.atMs());
+            last.failure().ifPresent(failure -> Tags.BACKUP_FAILURE.put(response, failure));
             if (!last.kept().isEmpty()) {
-                fields.add(KEPT_TAG, String.join("\n", last.kept()));
+                Tags.KEPT_DIRECTORIES.put(response, String.join("\n", last.kept()));
             }
         });
     }

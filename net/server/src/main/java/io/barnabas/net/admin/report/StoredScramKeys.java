@@ -1,29 +1,22 @@
 package io.barnabas.net.admin.report;
 
+import io.barnabas.net.admin.field.Tags;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
 import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.security.scram.ScramCredential;
 
-/**
- * The keys of a SCRAM credential as a node stores them, with which a restore sets a password that it does not know. An
- * upsertion of AlterUserScramCredentials carries them in tagged field 10000: the stored key, then the server key.
- */
+/** The keys of a SCRAM credential as a node stores them, with which a restore sets a password that it does not know. */
 public final class StoredScramKeys {
-
-    private static final int KEYS_TAG = 10_000;
 
     private StoredScramKeys() {}
 
     /** Returns the credential that an upsertion carries; the lengths of its keys are not checked. */
     public static Optional<ScramCredential> of(ScramCredentialUpsertion upsertion) {
-        return upsertion.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == KEYS_TAG)
-                .map(RawTaggedField::data)
-                .findFirst()
+        return Tags.SCRAM_KEYS
+                .bytes(upsertion)
                 .map(keys -> new ScramCredential(
                         upsertion.salt(),
                         Arrays.copyOfRange(keys, 0, keys.length / 2),
@@ -46,7 +39,7 @@ public final class StoredScramKeys {
                 .put(credential.storedKey())
                 .put(credential.serverKey())
                 .array();
-        upsertion.unknownTaggedFields().add(new RawTaggedField(KEYS_TAG, keys));
+        Tags.SCRAM_KEYS.put(upsertion, keys);
         return upsertion;
     }
 }

@@ -1,7 +1,7 @@
 package io.barnabas.net.broker.clock;
 
 import io.barnabas.log.TimeOfDay;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.broker.clock.rules.ClusterTime;
 import io.barnabas.net.broker.clock.rules.NodeClocks;
 import java.util.OptionalLong;
@@ -13,8 +13,6 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
  * thread; reading takes a lock only after the system clock has jumped.
  */
 public final class ClusterClock implements TimeOfDay {
-
-    private static final int TAG = 10_090;
 
     private final NodeClocks nodes = new NodeClocks();
     private volatile Sample last = sample();
@@ -74,13 +72,13 @@ public final class ClusterClock implements TimeOfDay {
         update();
     }
 
-    /** Adds this node's clock to a response, which must have all its other fields already. */
+    /** Adds this node's clock to a response. */
     public void addTo(ApiVersionsResponseData response) {
         long expiryMs = expiryMs();
         long systemMs = System.currentTimeMillis();
         // Earlier releases deliver scheduled records by the second number.
         long steadyMs = Math.min(systemMs, now().earliestMs());
-        new TaggedFields(response.unknownTaggedFields()).add(TAG, systemMs, steadyMs, expiryMs);
+        Tags.CLOCK.put(response, systemMs, steadyMs, expiryMs);
     }
 
     /**
@@ -91,9 +89,10 @@ public final class ClusterClock implements TimeOfDay {
         if (response.errorCode() != 0) {
             return;
         }
-        TaggedFields fields = new TaggedFields(response.unknownTaggedFields());
-        long systemMs = fields.numbers(TAG, 1).map(times -> times.get(0)).orElseGet(System::currentTimeMillis);
-        long knownMs = fields.numbers(TAG, 3).map(times -> times.get(2)).orElse(UNKNOWN);
+        long systemMs =
+                Tags.CLOCK.numbers(response, 1).map(times -> times.get(0)).orElseGet(System::currentTimeMillis);
+        long knownMs =
+                Tags.CLOCK.numbers(response, 3).map(times -> times.get(2)).orElse(UNKNOWN);
         OptionalLong known = knownMs == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(knownMs);
         nodes.add(node, new NodeClocks.Reading(systemMs, known), sentMs, elapsedMs());
         update();

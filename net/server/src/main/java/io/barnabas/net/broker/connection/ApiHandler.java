@@ -24,4 +24,9 @@ public interface ApiHandler<Q extends ApiMessage, A extends ApiMessage> {
      *     DropConnectionException}. The stage is cancelled when the connection ends before it completes.
      */
     CompletionStage<A> handle(RequestContext context, Q request);
+
+    /** Whether the handler writes this request to the audit log, so that {@link ChangeLog} does not. */
+    default boolean logsChangeItself(Q request) {
+        return false;
+    }
 }

@@ -3,7 +3,6 @@ package io.barnabas.net.broker.connection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.net.common.text.PropertiesText;
-import io.barnabas.net.feature.copy.link.message.LinkMessages;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -49,11 +48,18 @@ final class ChangeLog {
 
     private ChangeLog() {}
 
-    /** Logs a request once it is answered, if it changes the cluster. Requests about links are logged where they are read. */
-    static void follow(RequestContext context, ApiMessage request, CompletionStage<ApiMessage> answer) {
+    /** Logs a request once it is answered, if it changes the cluster. */
+    static void follow(
+            ApiHandler<ApiMessage, ApiMessage> handler,
+            RequestContext context,
+            ApiMessage request,
+            CompletionStage<ApiMessage> answer) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
-        boolean isForLink = key == ApiKeys.ALTER_PARTITION_REASSIGNMENTS && LinkMessages.isIn(request);
-        if (CHANGES.contains(key) && LOG.isInfoEnabled() && !PeerRequests.isFromPeer(context) && !isForLink) {
+
+        if (CHANGES.contains(key)
+                && LOG.isInfoEnabled()
+                && !PeerRequests.isFromPeer(context)
+                && !handler.logsChangeItself(request)) {
             answer.thenAccept(done -> tell(context, key, request, done));
         }
     }

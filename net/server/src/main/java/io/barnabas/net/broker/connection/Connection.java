@@ -229,7 +229,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         long sinceNs = System.nanoTime();
         try {
             CompletionStage<ApiMessage> answer = handler.handle(context, request.message());
-            ChangeLog.follow(context, request.message(), answer);
+            ChangeLog.follow(handler, context, request.message(), answer);
             return answer;
         } finally {
             throttle.worked(sinceNs);

@@ -163,7 +163,7 @@ public final class PeerRequests implements Peers {
             CompletableFuture<ApiMessage> response = CompletableFuture.supplyAsync(
                             () -> handler.handle(context, request), loops.longWork())
                     .thenCompose(CompletionStage::toCompletableFuture);
-            ChangeLog.follow(context, request, response);
+            ChangeLog.follow(handler, context, request, response);
             // The response may complete on an event loop, which must not wait for records to be read from a disk.
             return response.thenApplyAsync(
                     done -> {

@@ -4,7 +4,7 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.ProducerEntry;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.broker.health.rules.IdleTransaction;
 import io.barnabas.net.broker.security.access.Access;
@@ -23,7 +23,6 @@ public final class IdleTransactions {
     /** Almost all transactions end sooner, so a healthy cluster seldom has to ask its coordinators. */
     private static final long IDLE_MS = 10_000;
 
-    private static final int TAG = 10_150;
     private static final int MAX_REPORTED = 100;
 
     /** A busy replica must not make its node look silent. */
@@ -33,7 +32,7 @@ public final class IdleTransactions {
 
     private IdleTransactions() {}
 
-    /** Completes with the response when the transactions that have been idle longest are its last tagged field. */
+    /** Completes with the response when it has the transactions that have been idle longest. */
     public static CompletableFuture<DescribeLogDirsResponseData> addTo(
             DescribeLogDirsResponseData response,
             List<PartitionReplica> replicas,
@@ -61,9 +60,9 @@ public final class IdleTransactions {
         });
     }
 
-    static void write(DescribeLogDirsResponseData response, List<IdleTransaction> idle) {
+    public static void write(DescribeLogDirsResponseData response, List<IdleTransaction> idle) {
         if (!idle.isEmpty()) {
-            new TaggedFields(response.unknownTaggedFields()).add(TAG, ReportJson.write(idle));
+            Tags.IDLE_TRANSACTIONS.put(response, ReportJson.write(idle));
         }
     }
 
@@ -86,8 +85,8 @@ public final class IdleTransactions {
                 .toList();
     }
 
-    static List<IdleTransaction> in(DescribeLogDirsResponseData response) {
-        String json = new TaggedFields(response.unknownTaggedFields()).text(TAG).orElse("[]");
+    public static List<IdleTransaction> in(DescribeLogDirsResponseData response) {
+        String json = Tags.IDLE_TRANSACTIONS.text(response).orElse("[]");
         try {
             return List.of(ReportJson.read(json, IdleTransaction[].class));
         } catch (IOException e) {

@@ -5,7 +5,7 @@ import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.metadata.rules.limit.StateLimit;
 import io.barnabas.metadata.rules.limit.StateUsage;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.admin.report.RemoteCondition;
 import io.barnabas.net.admin.report.ReplicaCondition;
@@ -31,28 +31,9 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsTopic;
 
-/**
- * Writes and reads the part of a {@link NodeReport} that a DescribeLogDirs response carries in tagged fields (KIP-482), beside
- * the {@link ReplicaCondition}.
- *
- * <pre>
- *   of a replica, tag 10050    on a leader: its epoch, the voters that a record needs, 1 if commits are stalled, and the
- *                              nodes of the voters that it reaches (8 each, big-endian)
- *   of a replica, tag 10051    on a leader: those of these nodes that have every committed record (8 each)
- *   of a replica, tag 10052    on a leader whose writes keep failing: the last error, UTF-8
- *   of a directory, tag 10050  the stage of its volume, the free space at which a full one takes records again, 1 if the
- *                              disk is slow, and 1 if it lacks inodes or quota (8 each); earlier releases omit the last two
- *   of the response, tag 10050 the replicas that have stopped and are in no log directory, a line "TOPIC PARTITION REASON"
- *                              for each, UTF-8. A response without this field is from a release that marks no leaders
- *   of the response, tag 10140 for each limit on the state of clients: its ordinal, the bytes used and the limit (8 each)
- * </pre>
- */
+/** Writes and reads the parts of a {@link NodeReport} that a DescribeLogDirs response carries in {@link Tags}. */
 public final class NodeReports {
 
-    private static final int TAG = 10_050;
-    private static final int HOLDERS_TAG = 10_051;
-    private static final int WRITE_FAILURE_TAG = 10_052;
-    private static final int USAGES_TAG = 10_140;
     private static final int FIXED_NUMBERS = 3;
     private static final int USAGE_NUMBERS = 3;
 
@@ -62,18 +43,17 @@ public final class NodeReports {
     public static void addDisk(
             DescribeLogDirsResult described, LogDirectoryStatus directory, boolean isSlow, int version) {
         if (version >= ReplicaCondition.FIRST_VERSION) {
-            new TaggedFields(described.unknownTaggedFields())
-                    .add(
-                            TAG,
-                            directory.stage().ordinal(),
-                            directory.limits().resumeBytes(),
-                            isSlow ? 1 : 0,
-                            directory.lacksFiles() ? 1 : 0);
+            Tags.DISK.put(
+                    described,
+                    directory.stage().ordinal(),
+                    directory.limits().resumeBytes(),
+                    isSlow ? 1 : 0,
+                    directory.lacksFiles() ? 1 : 0);
         }
     }
 
     private static Disk disk(DescribeLogDirsResult directory) {
-        Optional<LongBuffer> space = new TaggedFields(directory.unknownTaggedFields()).numbers(TAG, 2);
+        Optional<LongBuffer> space = Tags.DISK.numbers(directory, 2);
         SpaceStage[] stages = SpaceStage.values();
         return Disk.of(
                         directory.logDir(),
@@ -90,22 +70,21 @@ public final class NodeReports {
                         .isPresent());
     }
 
-    /** Marks a replica as the leader if it is. The description must have all its other fields already. */
+    /** Marks a replica as the leader if it is. */
     public static void addLeadership(
             DescribeLogDirsPartition described, PartitionReplica replica, FailingWrites failing, int version) {
         if (version >= ReplicaCondition.FIRST_VERSION) {
             replica.commitStatus().ifPresent(status -> {
-                TaggedFields fields = new TaggedFields(described.unknownTaggedFields());
-                fields.add(
-                        TAG,
+                Tags.LEADERSHIP.put(
+                        described,
                         LongStream.concat(
                                         LongStream.of(status.epoch(), status.required(), status.isStalled() ? 1 : 0),
                                         status.reached().stream().mapToLong(Integer::longValue))
                                 .toArray());
-                fields.add(
-                        HOLDERS_TAG,
+                Tags.LEADER_HOLDERS.put(
+                        described,
                         status.holders().stream().mapToLong(Integer::longValue).toArray());
-                failing.of(replica).ifPresent(reason -> fields.add(WRITE_FAILURE_TAG, reason));
+                failing.of(replica).ifPresent(reason -> Tags.LEADER_WRITE_FAILURE.put(described, reason));
             });
         }
     }
@@ -113,34 +92,30 @@ public final class NodeReports {
     /** Completes a response with the replicas that are in no log directory, as when theirs was removed from {@code log.dirs}. */
     public static void complete(DescribeLogDirsResponseData response, List<PartitionReplica> unplaced, int version) {
         if (version >= ReplicaCondition.FIRST_VERSION) {
-            new TaggedFields(response.unknownTaggedFields())
-                    .add(
-                            TAG,
-                            unplaced.stream()
-                                    .flatMap(replica -> replica.status().failure().stream()
-                                            .map(reason -> replica.topic() + " " + replica.partition() + " "
-                                                    + reason.replaceAll("\\R", " ")))
-                                    .collect(Collectors.joining("\n")));
+            Tags.UNPLACED_REPLICAS.put(
+                    response,
+                    unplaced.stream()
+                            .flatMap(replica -> replica.status().failure().stream()
+                                    .map(reason -> replica.topic() + " " + replica.partition() + " "
+                                            + reason.replaceAll("\\R", " ")))
+                            .collect(Collectors.joining("\n")));
         }
     }
 
-    /** Adds the usage of the node's limits, after the other tagged fields. */
+    /** Adds the usage of the node's limits. */
     public static void addUsages(DescribeLogDirsResponseData response, List<StateUsage> usages, int version) {
         if (version >= ReplicaCondition.FIRST_VERSION) {
-            new TaggedFields(response.unknownTaggedFields())
-                    .add(
-                            USAGES_TAG,
-                            usages.stream()
-                                    .flatMapToLong(usage ->
-                                            LongStream.of(usage.kind().ordinal(), usage.bytes(), usage.limitBytes()))
-                                    .toArray());
+            Tags.STATE_USAGES.put(
+                    response,
+                    usages.stream()
+                            .flatMapToLong(
+                                    usage -> LongStream.of(usage.kind().ordinal(), usage.bytes(), usage.limitBytes()))
+                            .toArray());
         }
     }
 
     private static List<StateUsage> usages(DescribeLogDirsResponseData response) {
-        LongBuffer numbers = new TaggedFields(response.unknownTaggedFields())
-                .numbers(USAGES_TAG, 0)
-                .orElse(LongBuffer.allocate(0));
+        LongBuffer numbers = Tags.STATE_USAGES.numbers(response, 0).orElse(LongBuffer.allocate(0));
         StateLimit[] kinds = StateLimit.values();
         List<StateUsage> usages = new ArrayList<>();
         for (int at = 0; at + USAGE_NUMBERS <= numbers.limit(); at += USAGE_NUMBERS) {
@@ -154,7 +129,7 @@ public final class NodeReports {
 
     /** Whether a response marks the replicas that lead. */
     static boolean marksLeaders(DescribeLogDirsResponseData response) {
-        return new TaggedFields(response.unknownTaggedFields()).text(TAG).isPresent();
+        return Tags.UNPLACED_REPLICAS.isIn(response);
     }
 
     /** @param leaders the leaders among the replicas, for a response that does not mark them */
@@ -183,16 +158,12 @@ public final class NodeReports {
                 }
             }
         }
-        new TaggedFields(response.unknownTaggedFields())
-                .text(TAG)
-                .orElse("")
-                .lines()
-                .forEach(line -> {
-                    String[] words = line.split(" ", 3);
-                    replicas.put(
-                            new TopicPartition(words[0], Integer.parseInt(words[1])),
-                            new NodeReport.Replica("", 0, Optional.of(words[2]), Optional.empty(), false));
-                });
+        Tags.UNPLACED_REPLICAS.text(response).orElse("").lines().forEach(line -> {
+            String[] words = line.split(" ", 3);
+            replicas.put(
+                    new TopicPartition(words[0], Integer.parseInt(words[1])),
+                    new NodeReport.Replica("", 0, Optional.of(words[2]), Optional.empty(), false));
+        });
         return new NodeReport(
                 disks,
                 replicas,
@@ -207,22 +178,22 @@ public final class NodeReports {
     public static Set<Integer> holders(DescribeLogDirsPartition described) {
         return leadership(described)
                 .filter(leader -> !leader.isStalled())
-                .map(leader -> new TaggedFields(described.unknownTaggedFields())
-                        .numbers(HOLDERS_TAG, 0)
+                .map(leader -> Tags.LEADER_HOLDERS
+                        .numbers(described, 0)
                         .map(numbers -> nodes(numbers, 0))
                         .orElse(leader.reached()))
                 .orElse(Set.of());
     }
 
     private static Optional<Leadership> leadership(DescribeLogDirsPartition described) {
-        return new TaggedFields(described.unknownTaggedFields())
-                .numbers(TAG, FIXED_NUMBERS)
+        return Tags.LEADERSHIP
+                .numbers(described, FIXED_NUMBERS)
                 .map(numbers -> new Leadership(
                         (int) numbers.get(0),
                         nodes(numbers, FIXED_NUMBERS),
                         (int) numbers.get(1),
                         numbers.get(2) != 0,
-                        new TaggedFields(described.unknownTaggedFields()).text(WRITE_FAILURE_TAG)));
+                        Tags.LEADER_WRITE_FAILURE.text(described)));
     }
 
     private static Set<Integer> nodes(LongBuffer numbers, int from) {

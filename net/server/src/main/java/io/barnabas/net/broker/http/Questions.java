@@ -2,6 +2,8 @@ package io.barnabas.net.broker.http;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminApi;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.Peers.Visitor;
 import java.time.Duration;
@@ -30,6 +32,36 @@ public final class Questions {
     public ApiMessage ask(PageRequest visit, NodeInfo node, short version, ApiMessage request)
             throws RefusedException, InterruptedException {
         return await(broker.peers().ask(node, visitor(visit), version, request, TIMEOUT));
+    }
+
+    /** Sends an admin request to this node, which forwards it if its routing says so. Its own answer has no timeout. */
+    public <Q, A> A ask(PageRequest visit, AdminApi<Q, A> api, Q request)
+            throws RefusedException, InterruptedException {
+        NodeInfo self = broker.quorum()
+                .image()
+                .node(broker.nodeId())
+                .orElseThrow(() -> new RefusedException(503, "this node is not registered yet"));
+        return ask(visit, self, api, request);
+    }
+
+    /** Sends an admin request to a node, and gives a refusal its HTTP status. */
+    public <Q, A> A ask(PageRequest visit, NodeInfo node, AdminApi<Q, A> api, Q request)
+            throws RefusedException, InterruptedException {
+        try {
+            return broker.peers()
+                    .ask(node, visitor(visit), api, request, TIMEOUT)
+                    .get();
+        } catch (ExecutionException e) {
+            AdminException refusal = e.getCause() instanceof AdminException known
+                    ? known
+                    : AdminException.unavailable(Causes.message(e));
+            boolean lacksClusterPermission = refusal.isDenied() && api.permission() != AdminApi.Permission.PER_TOPIC;
+            throw new RefusedException(
+                    refusal.isUnsupported() ? 503 : refusal.status(),
+                    lacksClusterPermission
+                            ? visit.principal() + " may not " + api.operation() + " the cluster"
+                            : refusal.reason());
+        }
     }
 
     /** Sends a request to the coordinator of a group. */

@@ -1,8 +1,8 @@
 package io.barnabas.net.broker.http;
 
+import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.health.HealthCheck;
-import io.barnabas.net.broker.health.VerdictJson;
 import io.barnabas.net.broker.health.rules.Severity;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.access.AccessControl;
@@ -27,11 +27,11 @@ final class VerdictPage implements Page {
     public Reply answer(PageRequest visit) throws RefusedException, InterruptedException {
         return switch (visit.path()) {
             case PATH ->
-                Reply.json(VerdictJson.write(
+                Reply.json(ReportJson.write(
                         Questions.await(health.verdict(control.of(visit.principal(), visit.remote())))));
             case STATUS_PATH -> {
                 Severity status = Questions.await(health.verdict(Access.OPEN)).status();
-                yield Reply.text(status == Severity.ERROR ? 503 : 200, VerdictJson.label(status));
+                yield Reply.text(status == Severity.ERROR ? 503 : 200, ReportJson.label(status));
             }
             default -> throw new RefusedException(404, "there is nothing at " + visit.path());
         };

@@ -1,8 +1,8 @@
 package io.barnabas.net.broker.metrics;
 
+import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.health.HealthCheck;
-import io.barnabas.net.broker.health.VerdictJson;
 import io.barnabas.net.broker.health.rules.Finding;
 import io.barnabas.net.broker.health.rules.Severity;
 import io.barnabas.net.broker.health.rules.Verdict;
@@ -70,7 +70,7 @@ final class HealthMetrics {
                         verdict.findings().stream()
                                 .filter(finding -> finding.kind() == kind && finding.severity() != Severity.OK)
                                 .count(),
-                        VerdictJson.label(kind));
+                        ReportJson.label(kind));
             }
         });
         return Stream.concat(

@@ -1,6 +1,8 @@
 package io.barnabas.net.feature.balance;
 
-import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.BalanceEnvelope;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.http.Page;
@@ -19,11 +21,9 @@ public final class BalancePage implements Page {
 
     public static final String PATH = "/api/v1/balance";
 
-    private final Broker broker;
     private final Questions questions;
 
     public BalancePage(Broker broker) {
-        this.broker = broker;
         this.questions = new Questions(broker);
     }
 
@@ -33,20 +33,7 @@ public final class BalancePage implements Page {
             throw new RefusedException(404, "there is nothing at " + visit.path());
         }
         BalanceRequest request = request(visit);
-        NodeInfo self = broker.quorum()
-                .image()
-                .node(broker.nodeId())
-                .orElseThrow(() -> new RefusedException(503, "this node is not registered"));
-        BalanceAnswer answer = BalanceMessages.answerIn(
-                        questions.ask(visit, self, BalanceMessages.VERSION, BalanceMessages.request(request)))
-                .orElseThrow(() -> new RefusedException(
-                        403,
-                        visit.principal() + " may not " + (request.action().isOrder() ? "alter" : "describe")
-                                + " the cluster"));
-        if (answer.report() == null) {
-            throw new RefusedException(answer.retriable() ? 503 : 409, String.valueOf(answer.error()));
-        }
-        return Reply.json(ReportJson.write(answer.report()));
+        return Reply.json(ReportJson.write(questions.ask(visit, AdminApis.balance(request), request)));
     }
 
     private static BalanceRequest request(PageRequest visit) throws RefusedException {
@@ -57,9 +44,9 @@ public final class BalancePage implements Page {
             throw new RefusedException(405, "the balancer accepts only GET and POST");
         }
         try {
-            return BalanceMessages.parse(new String(visit.body(), StandardCharsets.UTF_8));
-        } catch (IllegalArgumentException e) {
-            throw new RefusedException(400, String.valueOf(e.getMessage()));
+            return BalanceEnvelope.parse(new String(visit.body(), StandardCharsets.UTF_8));
+        } catch (AdminException e) {
+            throw new RefusedException(e.status(), e.reason());
         }
     }
 }

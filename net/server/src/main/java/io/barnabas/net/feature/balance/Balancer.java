@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import io.barnabas.net.feature.balance.rules.BalanceRequest;
@@ -195,43 +196,40 @@ public final class Balancer implements AutoCloseable {
         }
     }
 
-    /** Answers a request on the quorum's leader; never fails. The caller has checked the permissions. */
-    CompletableFuture<BalanceAnswer> answer(BalanceRequest request) {
+    /** Answers a request on the quorum's leader, or fails with an {@link AdminException}. */
+    CompletableFuture<BalanceReport> answer(BalanceRequest request) {
         if (!waitingRequests.tryAcquire()) {
-            return CompletableFuture.completedFuture(
-                    BalanceAnswer.unavailable("too many requests are waiting for the balancer"));
+            return CompletableFuture.failedFuture(
+                    AdminException.unavailable("too many requests are waiting for the balancer"));
         }
         try {
             return CompletableFuture.supplyAsync(() -> answerNow(request), thread)
                     .whenComplete((_, _) -> waitingRequests.release());
         } catch (RejectedExecutionException e) {
-            return CompletableFuture.completedFuture(BalanceAnswer.unavailable("the node is stopping"));
+            return CompletableFuture.failedFuture(AdminException.unavailable("the node is stopping"));
         }
     }
 
-    private BalanceAnswer answerNow(BalanceRequest request) {
+    private BalanceReport answerNow(BalanceRequest request) {
         try {
             QuorumStatus status = broker.quorum().status();
             if (status.leader() != broker.nodeId()) {
-                return BalanceAnswer.unavailable("node " + broker.nodeId() + " no longer leads the metadata quorum");
+                throw AdminException.unavailable("node " + broker.nodeId() + " no longer leads the metadata quorum");
             }
             if (ledTerm != status.term()) {
                 catchUp(status);
             }
             if (isRecovering()) {
-                return BalanceAnswer.refused("'barnabas quorum recover' has not finished");
+                throw AdminException.refused("'barnabas quorum recover' has not finished");
             }
-            return BalanceAnswer.of(carryOut(request));
+            return carryOut(request);
         } catch (RefusedOrderException e) {
-            return BalanceAnswer.refused(Causes.message(e));
+            throw AdminException.refused(Causes.message(e));
         } catch (ExecutionException e) {
-            return BalanceAnswer.unavailable(Causes.message(e));
+            throw AdminException.unavailable(Causes.message(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return BalanceAnswer.unavailable("the node is stopping");
-        } catch (RuntimeException e) {
-            LOG.error("the balancer failed to answer {}", request, e);
-            return BalanceAnswer.refused("the balancer failed; see the log of node " + broker.nodeId());
+            throw AdminException.unavailable("the node is stopping");
         }
     }
 

@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.ScheduleMessages;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.http.Page;
@@ -17,9 +18,6 @@ import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.broker.security.access.AccessControl;
 import java.io.IOException;
 import java.util.Optional;
-import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.message.DescribeProducersResponseData;
 
 /** Shows how many records wait for their delivery to a topic. */
 public final class DelayedPage implements Page {
@@ -59,15 +57,11 @@ public final class DelayedPage implements Page {
             throws RefusedException, IOException, InterruptedException {
         NodeInfo leader = image.node(broker.leaderOf(schedule.id(), 0).leader())
                 .orElseThrow(() -> new RefusedException(503, "topic " + schedule.name() + " currently has no leader"));
-        try {
-            return ScheduleMessages.page((DescribeProducersResponseData) new Questions(broker)
-                    .ask(
-                            visit,
-                            leader,
-                            ScheduleMessages.VERSION,
-                            ScheduleMessages.request(schedule.name(), new ScheduleMessages.Query(null, null, 0))));
-        } catch (ApiException e) {
-            throw new RefusedException(e instanceof AuthorizationException ? 403 : 503, String.valueOf(e.getMessage()));
-        }
+        return new Questions(broker)
+                .ask(
+                        visit,
+                        leader,
+                        AdminApis.WAITING_RECORDS,
+                        new ScheduleMessages.Request(schedule.name(), new ScheduleMessages.Query(null, null, 0)));
     }
 }

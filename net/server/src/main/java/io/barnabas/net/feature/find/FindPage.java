@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.find;
 
-import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.http.Page;
@@ -14,6 +14,7 @@ import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.common.record.HeadersJson;
 import io.barnabas.net.feature.console.RecordsAnswer;
 import io.barnabas.net.feature.console.ValuesPage;
+import io.barnabas.net.feature.find.rules.FindQuestion;
 import io.barnabas.net.feature.find.rules.FindRequest;
 import io.barnabas.net.feature.find.rules.Findings;
 import io.barnabas.net.feature.find.rules.KeyFormat;
@@ -38,22 +39,7 @@ public record FindPage(Broker broker, AccessControl control, SchemaRegistry sche
     @Override
     public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
         FindRequest request = request(visit);
-        NodeInfo self = broker.quorum()
-                .image()
-                .node(broker.nodeId())
-                .orElseThrow(() -> new RefusedException(503, "this node is not registered yet"));
-        FindMessages.Answer answer = FindMessages.answerIn(Questions.await(broker.peers()
-                        .ask(
-                                self,
-                                Questions.visitor(visit),
-                                FindMessages.VERSION,
-                                FindMessages.request(request),
-                                FindRequest.MAX_TIMEOUT)))
-                .orElseThrow();
-        Findings findings = answer.findings();
-        if (findings == null) {
-            throw new RefusedException(answer.status(), answer.error());
-        }
+        Findings findings = new Questions(broker).ask(visit, AdminApis.FIND, new FindQuestion(request, null));
         RecordDecoder decoder =
                 new ReadableSchemas(schemas, control.of(visit.principal(), visit.remote()), false).decoder();
         // Decoded records may be many times as large as those that were read, so each is sent by itself.

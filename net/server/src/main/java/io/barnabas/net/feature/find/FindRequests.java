@@ -7,17 +7,18 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.Peers.Visitor;
-import io.barnabas.net.broker.connection.ApiHandler;
+import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.common.config.RestoreMark;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.feature.find.FindMessages.Answer;
-import io.barnabas.net.feature.find.FindMessages.LeaderPart;
-import io.barnabas.net.feature.find.FindMessages.Question;
 import io.barnabas.net.feature.find.rules.Cursor;
+import io.barnabas.net.feature.find.rules.FindQuestion;
+import io.barnabas.net.feature.find.rules.FindQuestion.LeaderPart;
 import io.barnabas.net.feature.find.rules.FindRequest;
 import io.barnabas.net.feature.find.rules.Findings;
 import io.barnabas.net.feature.find.rules.Findings.Reason;
@@ -38,12 +39,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
-import org.apache.kafka.common.message.DescribeProducersRequestData;
-import org.apache.kafka.common.message.DescribeProducersResponseData;
-import org.apache.kafka.common.protocol.ApiMessage;
 
-/** Takes searches out of Kafka requests, checks the user's permission, asks the leaders, and merges their answers. */
-public final class FindRequests {
+/** Serves key searches: checks the user's permission, asks the leaders, and merges their answers. */
+public final class FindRequests implements AdminHandler<FindQuestion, Findings> {
 
     /** The most searches for which this node waits for the leaders at a time. */
     private static final int MAX_MERGES = 16;
@@ -64,51 +62,27 @@ public final class FindRequests {
         this.searches = new LeaderSearches(broker, metadata, unpacking, quotas);
     }
 
-    /** Returns a handler that answers searches, and passes other requests on. */
-    public ApiHandler<DescribeProducersRequestData, DescribeProducersResponseData> before(
-            ApiHandler<DescribeProducersRequestData, DescribeProducersResponseData> handler) {
-        return (context, request) -> {
-            Optional<String> json = FindMessages.textIn(request);
-            return json.isEmpty()
-                    ? handler.handle(context, request)
-                    : answer(context, json.get()).thenApply(FindMessages::response);
-        };
-    }
-
-    private CompletableFuture<Answer> answer(RequestContext context, String json) {
-        try {
-            return answer(context, FindMessages.parse(json));
-        } catch (IllegalArgumentException e) {
-            return refused(400, Causes.message(e));
-        }
-    }
-
-    private CompletableFuture<Answer> answer(RequestContext context, Question question) {
+    @Override
+    public CompletableFuture<Findings> handle(RequestContext context, FindQuestion question) {
         FindRequest request = question.request();
         String name = request.topic();
         String principal = context.login().principal();
         if (!context.access().allowsTopic(Operation.READ, name)) {
-            return refused(403, principal + " may not read topic '" + name + "'");
+            throw AdminException.denied(principal + " may not read topic '" + name + "'");
         }
         LeaderPart part = question.leaderPart();
         if (part != null) {
             TopicInfo topic = broker.quorum().image().topic(name).orElse(null);
             if (topic == null || (part.topicId() != null && !part.topicId().equals(topic.id()))) {
-                return refused(503, "topic '" + name + "' has just been created or deleted");
+                throw AdminException.unavailable("topic '" + name + "' has just been created or deleted");
             }
-            return searches.search(topic.id(), positions(request, topic), request, part, principal)
-                    .thenApply(Answer::of);
+            return searches.search(topic.id(), positions(request, topic), request, part, principal);
         } else if (!merges.tryAcquire()) {
-            return refused(
-                    503,
+            throw AdminException.unavailable(
                     "node " + broker.nodeId() + " is already running " + MAX_MERGES + " searches; try again later");
         }
         return CompletableFuture.supplyAsync(() -> coordinate(context, request), Thread::startVirtualThread)
                 .whenComplete((_, _) -> merges.release());
-    }
-
-    private static CompletableFuture<Answer> refused(int status, String error) {
-        return CompletableFuture.completedFuture(Answer.refused(status, error));
     }
 
     /** Returns the partitions to search, each with the offset below which to search it. */
@@ -120,12 +94,12 @@ public final class FindRequests {
             positions.put(partition, Cursor.END);
         }
         if (positions.lastKey() >= count) {
-            throw new IllegalArgumentException("topic '" + topic.name() + "' has no partition " + positions.lastKey());
+            throw AdminException.invalid("topic '" + topic.name() + "' has no partition " + positions.lastKey());
         }
         return positions;
     }
 
-    private Answer coordinate(RequestContext context, FindRequest request) {
+    private Findings coordinate(RequestContext context, FindRequest request) {
         boolean isCurrent = metadata.catchUp();
         String unconfirmed = "the metadata quorum does not respond, so node " + broker.nodeId()
                 + " may not know all topics and partitions";
@@ -134,41 +108,32 @@ public final class FindRequests {
         TopicInfo topic = image.topic(name).orElse(null);
         if (topic == null) {
             if (image.readableTopic(name).isPresent()) {
-                return Answer.refused(400, "topic '" + name + "' is a view, which cannot be searched by key");
+                throw AdminException.invalid("topic '" + name + "' is a view, which cannot be searched by key");
             }
-            return isCurrent
-                    ? Answer.refused(404, "there is no topic '" + name + "'")
-                    : Answer.refused(503, unconfirmed);
+            throw isCurrent
+                    ? AdminException.notFound("there is no topic '" + name + "'")
+                    : AdminException.unavailable(unconfirmed);
         }
         String follows = topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "");
         if (RestoreMark.parse(follows).isPresent()) {
-            return Answer.refused(
-                    503,
-                    "topic '" + name
-                            + "' is being restored, and its newest records may be missing until the restore finishes");
+            throw AdminException.unavailable("topic '" + name
+                    + "' is being restored, and its newest records may be missing until the restore finishes");
         } else if (image.links()
                 .owner(topic.id())
                 .filter(link -> link.state() == Link.State.REVERSING)
                 .isPresent()) {
-            return Answer.refused(
-                    503,
-                    "the link of topic '" + name
-                            + "' is being reversed, and may still remove records; search the primary cluster");
+            throw AdminException.unavailable("the link of topic '" + name
+                    + "' is being reversed, and may still remove records; search the primary cluster");
         }
-        Answer answer = search(context, request, topic);
-        Findings findings = answer.findings();
-        if (findings == null) {
-            return answer;
-        }
+        Findings findings = search(context, request, topic);
         if (!follows.isBlank()) {
             findings = findings.withNote("Topic '" + name
                     + "' is a read-only copy; the primary cluster may have newer or different records.");
         }
-        return Answer.of(
-                isCurrent ? findings : findings.withProblem(new Findings.Problem(Reason.NO_LEADER, unconfirmed)));
+        return isCurrent ? findings : findings.withProblem(new Findings.Problem(Reason.NO_LEADER, unconfirmed));
     }
 
-    private Answer search(RequestContext context, FindRequest request, TopicInfo topic) {
+    private Findings search(RequestContext context, FindRequest request, TopicInfo topic) {
         Map<Integer, Long> positions;
         SearchedKeys.Encodings encodings;
         LeaderPart part;
@@ -177,12 +142,12 @@ public final class FindRequests {
             encodings = keys.of(request, context.access());
             part = new LeaderPart(encodings.keys(), context.clientId(), topic.id());
         } catch (RegistryException | IOException e) {
-            return Answer.refused(
+            throw new AdminException(
                     e instanceof RegistryException refusal ? refusal.error().status() : 503,
                     "the schemas of " + topic.name() + "-key cannot be read: " + Causes.message(e)
                             + "; the key format 'text' does not need a schema");
         } catch (IllegalArgumentException e) {
-            return Answer.refused(400, Causes.message(e));
+            throw AdminException.invalid(Causes.message(e));
         }
         Map<Integer, Map<Integer, Long>> byLeader = new TreeMap<>();
         positions.forEach((partition, below) -> byLeader.computeIfAbsent(
@@ -203,7 +168,7 @@ public final class FindRequests {
                     .toList()
                     .forEach(CompletableFuture::join);
         }
-        return Answer.of(encodings.addNotes(Objects.requireNonNull(all.get())));
+        return encodings.addNotes(Objects.requireNonNull(all.get()));
     }
 
     /** Asks a leader to search its partitions, and waits for the findings. */
@@ -212,24 +177,21 @@ public final class FindRequests {
         if (node.isEmpty()) {
             return Findings.failed(led, Reason.NO_LEADER, "the partition currently has no leader");
         }
-        ApiMessage question = FindMessages.request(new Question(request.at(Cursor.text(led)), part));
+        FindQuestion question = new FindQuestion(request.at(Cursor.text(led)), part);
         Duration timeout = GRACE.plusMillis(request.options().timeoutMs());
-        CompletableFuture<ApiMessage> response = broker.peers()
-                .ask(node.get(), visitor, FindMessages.VERSION, question, timeout)
-                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
         try {
-            Answer answer = FindMessages.answerIn(response.join()).orElse(null);
-            if (answer == null) {
-                return Findings.failed(
-                        led, Reason.EARLIER_RELEASE, "node " + leader + " runs a release that cannot search by key");
-            }
-            return answer.findings() != null
-                    ? answer.findings()
+            return broker.peers()
+                    .ask(node.get(), visitor, AdminApis.FIND, question, timeout)
+                    .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        } catch (CompletionException e) {
+            return e.getCause() instanceof AdminException refusal && refusal.isUnsupported()
+                    ? Findings.failed(
+                            led, Reason.EARLIER_RELEASE, "node " + leader + " runs a release that cannot search by key")
                     : Findings.failed(
-                            led, Reason.NO_LEADER, "node " + leader + " rejected the search: " + answer.error());
-        } catch (CompletionException | IOException e) {
-            return Findings.failed(
-                    led, Reason.NO_LEADER, "the leader, node " + leader + ", does not respond: " + Causes.message(e));
+                            led,
+                            Reason.NO_LEADER,
+                            "the leader, node " + leader + ", did not search: " + Causes.message(e));
         }
     }
 }

@@ -4,7 +4,7 @@ import io.barnabas.log.DecompressionBudget;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.broker.security.quota.QuotaKey;
-import io.barnabas.net.feature.find.FindMessages.LeaderPart;
+import io.barnabas.net.feature.find.rules.FindQuestion.LeaderPart;
 import io.barnabas.net.feature.find.rules.FindRequest;
 import io.barnabas.net.feature.find.rules.Findings;
 import io.barnabas.net.feature.find.rules.Findings.Reason;

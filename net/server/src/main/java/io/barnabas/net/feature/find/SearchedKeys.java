@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.find;
 
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.feature.find.rules.FindQuestion;
 import io.barnabas.net.feature.find.rules.FindRequest;
 import io.barnabas.net.feature.find.rules.Findings;
 import io.barnabas.net.feature.find.rules.KeyFormat;
@@ -89,12 +90,12 @@ record SearchedKeys(SchemaRegistry registry) {
         if (!versions.isEmpty() && encodings.size() == withoutSchema) {
             notes.add(new Note(List::isEmpty, "The key was searched without a schema: " + failure));
         }
-        int room = Math.max(0, FindMessages.MAX_KEYS - encodings.size());
+        int room = Math.max(0, FindQuestion.MAX_KEYS - encodings.size());
         alternatives.stream().limit(room).forEach(encodings::add);
         if (alternatives.size() > room) {
             notes.add(new Note(
                     _ -> true,
-                    "The key has more than " + FindMessages.MAX_KEYS
+                    "The key has more than " + FindQuestion.MAX_KEYS
                             + " encodings, so some schema versions were searched only with their first fitting message or layout."
                             + " To find other records, specify the key's bytes."));
         }

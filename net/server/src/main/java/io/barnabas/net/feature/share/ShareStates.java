@@ -1,10 +1,9 @@
 package io.barnabas.net.feature.share;
 
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.feature.share.rules.ShareLedger;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData.StateBatch;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /**
  * Kafka's numbers for the delivery states of a share group's records, and a tagged field of our own beside them: the member
@@ -20,9 +19,6 @@ public final class ShareStates {
 
     /** The records are processed. */
     public static final byte ACKNOWLEDGED = 2;
-
-    /** The tag of the field with the member's id; clients that do not know the tag skip the field. */
-    private static final int MEMBER = 10_000;
 
     /**
      * Is added to the stored delivery count of rejected records that wait for their dead letters. The sum is above every delivery
@@ -44,9 +40,7 @@ public final class ShareStates {
                 .setLastOffset(records.lastOffset())
                 .setDeliveryState(records.member().isPresent() ? ACQUIRED : AVAILABLE)
                 .setDeliveryCount((short) records.deliveries());
-        records.member()
-                .ifPresent(member -> batch.unknownTaggedFields()
-                        .add(new RawTaggedField(MEMBER, member.getBytes(StandardCharsets.UTF_8))));
+        records.member().ifPresent(member -> Tags.SHARE_MEMBER.put(batch, member));
         return batch;
     }
 
@@ -57,10 +51,7 @@ public final class ShareStates {
 
     /** Reads the records back from a batch that {@link #of} has made. */
     public static ShareLedger.UnderWay read(StateBatch batch) {
-        Optional<String> member = batch.unknownTaggedFields().stream()
-                .filter(field -> field.tag() == MEMBER)
-                .map(field -> new String(field.data(), StandardCharsets.UTF_8))
-                .findFirst();
+        Optional<String> member = Tags.SHARE_MEMBER.text(batch);
         return new ShareLedger.UnderWay(batch.firstOffset(), batch.lastOffset(), deliveries(batch), member);
     }
 }

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.message.SetAsideMessages;
 import io.barnabas.net.admin.report.HeldReplica;
 import io.barnabas.net.admin.report.ReplicaCondition;
@@ -63,21 +64,10 @@ record ReplicaElection(Broker broker) {
         Set<SetAsideMessages.Log> logs = new HashSet<>();
         for (int id : survivors) {
             NodeInfo node = broker.quorum().image().node(id).orElseThrow();
-            DescribeLogDirsResponseData answer = (DescribeLogDirsResponseData) broker.peers()
-                    .ask(
-                            node,
-                            ReplicaCondition.FIRST_VERSION,
-                            SetAsideMessages.request(
-                                    SetAsideMessages.Query.of(SetAsideMessages.Action.LIST, List.of())),
-                            TIMEOUT)
-                    .get();
-            try {
-                logs.addAll(SetAsideMessages.answerIn(answer, SetAsideMessages.Listing.class)
-                        .content()
-                        .logs());
-            } catch (IOException e) {
-                throw new ExecutionException(e);
-            }
+            logs.addAll(broker.peers()
+                    .ask(node, AdminApis.SET_ASIDE_LIST, SetAsideMessages.Query.of(List.of()), TIMEOUT)
+                    .get()
+                    .logs());
         }
         logs.removeIf(log -> !log.reason().equals(SetAsideLog.Reason.OVERWRITTEN.description()));
         return logs;

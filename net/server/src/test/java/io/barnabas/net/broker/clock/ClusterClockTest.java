@@ -3,7 +3,7 @@ package io.barnabas.net.broker.clock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.TimeOfDay;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class ClusterClockTest {
     private void answer(int node, long aheadMs) {
         long sentMs = ClusterClock.elapsedMs();
         ApiVersionsResponseData response = new ApiVersionsResponseData();
-        new TaggedFields(response.unknownTaggedFields()).add(10_090, System.currentTimeMillis() + aheadMs);
+        Tags.CLOCK.put(response, System.currentTimeMillis() + aheadMs);
         clock.answered(node, response, sentMs);
     }
 

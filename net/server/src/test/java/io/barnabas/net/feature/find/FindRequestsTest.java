@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.find;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.metadata.rules.LinkCommand;
@@ -10,10 +11,13 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.NoPeers;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.feature.find.rules.FindQuestion;
 import io.barnabas.net.feature.find.rules.FindRequest;
 import io.barnabas.net.feature.find.rules.Findings;
 import io.barnabas.net.feature.find.rules.KeyFormat;
@@ -47,7 +51,7 @@ class FindRequestsTest {
         broker.quorum()
                 .applyElsewhere(new MetadataCommand.CreatePartitions("orders", 2, List.of(List.of(FakeBroker.ID))));
 
-        assertThat(ask(null).findings().partitions())
+        assertThat(ask(null).partitions())
                 .extracting(Findings.Partition::partition)
                 .containsExactly(0, 1);
     }
@@ -55,25 +59,25 @@ class FindRequestsTest {
     @Test
     void aTopicIsMissingOnlyIfTheQuorumConfirmsIt() throws Exception {
         broker.quorum().applyElsewhere(new MetadataCommand.DeleteTopic(orders));
-        assertThat(ask(null).status()).isEqualTo(404);
+        assertThat(status(null)).isEqualTo(404);
 
         broker.quorum().available(false);
-        assertThat(ask(null).status()).isEqualTo(503);
+        assertThat(status(null)).isEqualTo(503);
     }
 
     @Test
     void aLeaderDoesNotSearchAnotherTopicOfTheSameName() throws Exception {
-        assertThat(ask(new FindMessages.LeaderPart(List.of(), null, UUID.randomUUID()))
-                        .status())
+        assertThat(status(new FindQuestion.LeaderPart(List.of(), null, UUID.randomUUID())))
                 .isEqualTo(503);
-        assertThat(ask(new FindMessages.LeaderPart(List.of(), null, null)).status())
+        assertThat(status(new FindQuestion.LeaderPart(List.of(), null, null)))
                 .as("asked by an earlier release")
                 .isEqualTo(200);
     }
 
     @Test
     void anAnswerIsIncompleteWithoutAQuorumAlthoughAllLeadersRespond() throws Exception {
-        ApiMessage ofLeader = FindMessages.response(ask(new FindMessages.LeaderPart(List.of(), null, orders)));
+        ApiMessage ofLeader = AdminApis.FIND.withAnswer(
+                AdminApis.FIND.emptyResponse(), ask(new FindQuestion.LeaderPart(List.of(), null, orders)));
         broker.peers(new NoPeers() {
             @Override
             public CompletableFuture<ApiMessage> ask(
@@ -81,11 +85,11 @@ class FindRequestsTest {
                 return CompletableFuture.completedFuture(ofLeader);
             }
         });
-        assertThat(ask(null).findings().omissions()).isEmpty();
+        assertThat(ask(null).omissions()).isEmpty();
 
         broker.quorum().available(false);
 
-        Findings findings = ask(null).findings();
+        Findings findings = ask(null);
         assertThat(findings.mayLackNewer()).isTrue();
         assertThat(findings.omissions().getFirst().inWords()).contains("quorum does not respond");
     }
@@ -100,8 +104,8 @@ class FindRequestsTest {
                         new LinkCommand.CreateLink(UUID.randomUUID(), "paris", definition, 0),
                         Map.of(orders, new MirrorTopic("source", 0, List.of(0L)))));
 
-        assertThat(ask(null).status()).isEqualTo(503);
-        assertThat(ask(null).error()).contains("is being reversed");
+        assertThat(status(null)).isEqualTo(503);
+        assertThatThrownBy(() -> ask(null)).hasMessageContaining("is being reversed");
 
         broker.quorum()
                 .apply(new LinkCommand.FinishReverse(
@@ -112,18 +116,35 @@ class FindRequestsTest {
                                 .orElseThrow()
                                 .ref(),
                         1));
-        assertThat(ask(null).status()).isEqualTo(200);
+        assertThat(status(null)).isEqualTo(200);
     }
 
-    private FindMessages.Answer ask(FindMessages.LeaderPart part) throws Exception {
+    private int status(FindQuestion.LeaderPart part) throws Exception {
+        try {
+            ask(part);
+            return 200;
+        } catch (AdminException e) {
+            return e.status();
+        }
+    }
+
+    private Findings ask(FindQuestion.LeaderPart part) throws Exception {
         DecompressionBudget budget = DecompressionBudget.alone();
         FindRequests requests = new FindRequests(broker, new SchemaRegistry(broker), budget, ClientQuotas.NONE);
         FindRequest request =
                 new FindRequest("orders", "anna", KeyFormat.TEXT, new FindRequest.Options(1, 30_000, null, false));
-        var message = (DescribeProducersRequestData) FindMessages.request(new FindMessages.Question(request, part));
         try (Caller caller = new Caller()) {
-            return FindMessages.answerIn(caller.call(requests.before(null), FindMessages.VERSION, message))
-                    .orElseThrow();
+            return AdminApis.FIND.answerIn(caller.call(
+                    (context, _) -> CompletableFuture.completedFuture(new FindQuestion(request, part))
+                            .thenCompose(question -> requests.handle(context, question))
+                            .handle((findings, failure) -> failure == null
+                                    ? AdminApis.FIND.withAnswer(AdminApis.FIND.emptyResponse(), findings)
+                                    : AdminApis.FIND.withRefusal(
+                                            AdminApis.FIND.emptyResponse(),
+                                            (AdminException) failure.getCause(),
+                                            new DescribeProducersRequestData())),
+                    0,
+                    new DescribeProducersRequestData()));
         }
     }
 }

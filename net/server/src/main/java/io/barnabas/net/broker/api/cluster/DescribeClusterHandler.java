@@ -8,8 +8,6 @@ import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.api.NodeEndpoints;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.broker.health.HealthCheck;
-import io.barnabas.net.broker.health.VerdictJson;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
@@ -17,7 +15,7 @@ import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
 import org.apache.kafka.common.protocol.Errors;
 
-/** DescribeCluster: returns the nodes, including fenced ones on request (KIP-1073), and on request the health verdict. */
+/** DescribeCluster: returns the nodes, including fenced ones on request (KIP-1073). */
 public final class DescribeClusterHandler
         implements ApiHandler<DescribeClusterRequestData, DescribeClusterResponseData> {
 
@@ -25,11 +23,9 @@ public final class DescribeClusterHandler
     private static final byte CONTROLLERS = 2;
 
     private final Broker broker;
-    private final HealthCheck health;
 
     public DescribeClusterHandler(Broker broker) {
         this.broker = broker;
-        this.health = new HealthCheck(broker);
     }
 
     @Override
@@ -63,8 +59,6 @@ public final class DescribeClusterHandler
                                 .setIsFenced(node.fenced()));
             }
         }
-        return VerdictJson.isRequested(request)
-                ? health.verdict(context.access()).thenApply(verdict -> VerdictJson.addTo(response, verdict))
-                : CompletableFuture.completedFuture(response);
+        return CompletableFuture.completedFuture(response);
     }
 }

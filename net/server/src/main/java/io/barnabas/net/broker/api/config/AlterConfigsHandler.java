@@ -3,7 +3,6 @@ package io.barnabas.net.broker.api.config;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.feature.balance.BalanceRequests;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,9 +26,9 @@ import org.apache.kafka.common.protocol.Errors;
 public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, AlterConfigsResponseData> {
 
     private final Broker broker;
-    private final BalanceRequests balancer;
+    private final Decommissioner balancer;
 
-    public AlterConfigsHandler(Broker broker, BalanceRequests balancer) {
+    public AlterConfigsHandler(Broker broker, Decommissioner balancer) {
         this.broker = broker;
         this.balancer = balancer;
     }

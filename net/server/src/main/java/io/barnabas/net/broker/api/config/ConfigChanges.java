@@ -13,6 +13,7 @@ import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.api.topic.ScheduleSettings;
@@ -29,8 +30,6 @@ import io.barnabas.net.common.config.ListenerKey;
 import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.feature.balance.BalanceRequests;
-import io.barnabas.net.feature.balance.rules.BalanceRequest;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.Collection;
@@ -59,7 +58,7 @@ final class ConfigChanges {
 
     private final Broker broker;
     private final EventLoop eventLoop;
-    private final BalanceRequests balancer;
+    private final Decommissioner balancer;
     private final Access access;
     private final Proposals proposals;
     /** How many times the request names each resource. */
@@ -67,7 +66,7 @@ final class ConfigChanges {
     /** Completes when this node has caught up with the metadata quorum; begun by the first topic that is unknown here. */
     private Optional<CompletableFuture<Proposals.Answer>> caughtUp = Optional.empty();
 
-    ConfigChanges(Broker broker, BalanceRequests balancer, RequestContext context) {
+    ConfigChanges(Broker broker, Decommissioner balancer, RequestContext context) {
         this.balancer = balancer;
         this.access = context.access();
         this.eventLoop = context.eventLoop();
@@ -328,12 +327,17 @@ final class ConfigChanges {
         }
         Map<String, String> others = new HashMap<>(change.set());
         others.remove(NodeOverrides.DECOMMISSIONED);
-        return balancer.ask(BalanceRequest.forNodes(BalanceRequest.Action.DECOMMISSION, List.of(node), validateOnly))
-                .thenCompose(answer -> answer.error() == null
+        return balancer.decommission(node, validateOnly)
+                .handle((_, failure) -> failure == null
                         ? proposeForNodes(
                                 new MetadataCommand.AlterConfigs(change.resource(), others, change.unset()),
                                 validateOnly)
-                        : done(answer.retriable() ? Errors.REQUEST_TIMED_OUT : Errors.INVALID_REQUEST, answer.error()));
+                        : done(
+                                Causes.of(failure) instanceof AdminException e && !e.isRetriable()
+                                        ? Errors.INVALID_REQUEST
+                                        : Errors.REQUEST_TIMED_OUT,
+                                Causes.message(failure)))
+                .thenCompose(result -> result);
     }
 
     /** Proposes a change of nodes' settings; a new {@code storage.url} is tried first. */

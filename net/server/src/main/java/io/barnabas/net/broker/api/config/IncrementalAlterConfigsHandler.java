@@ -9,7 +9,6 @@ import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.feature.balance.BalanceRequests;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,9 +33,9 @@ public final class IncrementalAlterConfigsHandler
         implements ApiHandler<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData> {
 
     private final Broker broker;
-    private final BalanceRequests balancer;
+    private final Decommissioner balancer;
 
-    public IncrementalAlterConfigsHandler(Broker broker, BalanceRequests balancer) {
+    public IncrementalAlterConfigsHandler(Broker broker, Decommissioner balancer) {
         this.broker = broker;
         this.balancer = balancer;
     }

@@ -8,8 +8,7 @@ import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.admin.field.LinkTags;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.connection.ApiHandler;
@@ -52,10 +51,9 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         if (known.isEmpty()) {
             return CompletableFuture.completedFuture(answer(asked, offset -> Errors.NONE));
         }
-        TaggedFields tags = new TaggedFields(request.unknownTaggedFields());
-        Optional<String> linkId = tags.text(LinkTags.COMMIT_LINK_ID);
+        Optional<String> linkId = Tags.COMMIT_LINK_ID.text(request);
         if (linkId.isPresent() && PeerRequests.isFromPeer(context)) {
-            boolean isShare = tags.text(LinkTags.COMMIT_IS_SHARE).isPresent();
+            boolean isShare = Tags.COMMIT_IS_SHARE.text(request).isPresent();
             return coordination.ask(
                     new GroupRequest.MirrorOffsets(request.groupId(), UUID.fromString(linkId.get()), isShare, known),
                     GroupResponse.Done.class,

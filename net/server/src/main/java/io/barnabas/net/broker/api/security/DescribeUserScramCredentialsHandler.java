@@ -2,8 +2,7 @@ package io.barnabas.net.broker.api.security;
 
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.admin.field.LinkTags;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.BroughtItems;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
@@ -49,11 +48,10 @@ public final class DescribeUserScramCredentialsHandler
             request.users().stream().map(UserName::name).forEach(user -> mentions.merge(user, 1, Integer::sum));
         }
         DescribeUserScramCredentialsResponseData response = new DescribeUserScramCredentialsResponseData();
-        Optional<String> standby = new TaggedFields(request.unknownTaggedFields()).text(LinkTags.USERS_STANDBY_ID);
+        Optional<String> standby = Tags.USERS_STANDBY_ID.text(request);
         boolean withKeys = standby.isPresent() && context.access().quietly().allowsCluster(Operation.ALTER);
         mentions.forEach((user, times) -> response.results().add(describe(users, user, times, withKeys)));
-        standby.ifPresent(id -> new TaggedFields(response.unknownTaggedFields())
-                .add(LinkTags.USERS_BROUGHT_ITEMS, BroughtItems.toJson(broughtFrom(image, id))));
+        standby.ifPresent(id -> Tags.USERS_BROUGHT_ITEMS.put(response, BroughtItems.toJson(broughtFrom(image, id))));
         return CompletableFuture.completedFuture(response);
     }
 
@@ -82,7 +80,7 @@ public final class DescribeUserScramCredentialsHandler
                     .setIterations(
                             ScramCredentialUtils.credentialFromString(proof).iterations());
             if (withKeys) {
-                new TaggedFields(info.unknownTaggedFields()).add(LinkTags.USERS_CREDENTIAL, proof);
+                Tags.USERS_CREDENTIAL.put(info, proof);
             }
             result.credentialInfos().add(info);
         });

@@ -7,7 +7,6 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.feature.balance.BalanceRequests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,11 +29,9 @@ public final class AlterPartitionReassignmentsHandler
         implements ApiHandler<AlterPartitionReassignmentsRequestData, AlterPartitionReassignmentsResponseData> {
 
     private final Broker broker;
-    private final BalanceRequests balancer;
     private final Proposals proposals;
 
-    public AlterPartitionReassignmentsHandler(Broker broker, BalanceRequests balancer) {
-        this.balancer = balancer;
+    public AlterPartitionReassignmentsHandler(Broker broker) {
         this.broker = broker;
         this.proposals = new Proposals(broker);
     }
@@ -42,9 +39,6 @@ public final class AlterPartitionReassignmentsHandler
     @Override
     public CompletionStage<AlterPartitionReassignmentsResponseData> handle(
             RequestContext context, AlterPartitionReassignmentsRequestData request) {
-        if (BalanceRequests.isIn(request)) {
-            return balancer.answer(context, request, new AlterPartitionReassignmentsResponseData());
-        }
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData()
                 .setAllowReplicationFactorChange(request.allowReplicationFactorChange());
         List<CompletableFuture<?>> changes = new ArrayList<>();

@@ -4,7 +4,6 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
-import io.barnabas.net.admin.message.SetAsideMessages;
 import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.admin.report.HeldReplica;
 import io.barnabas.net.admin.report.RemoteCondition;
@@ -17,8 +16,6 @@ import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.health.IdleTransactions;
 import io.barnabas.net.broker.health.NodeReports;
-import io.barnabas.net.feature.balance.Loads;
-import io.barnabas.net.feature.copy.link.status.NodeLinkReports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
@@ -45,27 +41,14 @@ public final class DescribeLogDirsHandler
         implements ApiHandler<DescribeLogDirsRequestData, DescribeLogDirsResponseData> {
 
     private final Broker broker;
-    private final SetAsideRequests setAside;
 
     public DescribeLogDirsHandler(Broker broker) {
         this.broker = broker;
-        this.setAside = new SetAsideRequests(broker);
     }
 
     @Override
     public CompletionStage<DescribeLogDirsResponseData> handle(
             RequestContext context, DescribeLogDirsRequestData request) {
-        if (Loads.isAskedFor(request)) {
-            return CompletableFuture.completedFuture(Loads.answer(broker));
-        }
-        Optional<String> query = SetAsideMessages.queryIn(request);
-        if (query.isPresent()) {
-            return setAside.handle(context.access(), query.get());
-        }
-        Optional<UUID> link = NodeLinkReports.linkIn(request);
-        if (link.isPresent()) {
-            return CompletableFuture.completedFuture(NodeLinkReports.answer(broker, link.get()));
-        }
         Map<Path, DescribeLogDirsResult> results = new LinkedHashMap<>();
         for (LogDirectoryStatus directory : broker.partitions().directories()) {
             DescribeLogDirsResult result = new DescribeLogDirsResult()

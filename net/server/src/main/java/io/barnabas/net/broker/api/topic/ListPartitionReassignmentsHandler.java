@@ -7,7 +7,6 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.NamedPartitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.feature.balance.BalanceRequests;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,19 +21,14 @@ public final class ListPartitionReassignmentsHandler
         implements ApiHandler<ListPartitionReassignmentsRequestData, ListPartitionReassignmentsResponseData> {
 
     private final Broker broker;
-    private final BalanceRequests balancer;
 
-    public ListPartitionReassignmentsHandler(Broker broker, BalanceRequests balancer) {
-        this.balancer = balancer;
+    public ListPartitionReassignmentsHandler(Broker broker) {
         this.broker = broker;
     }
 
     @Override
     public CompletionStage<ListPartitionReassignmentsResponseData> handle(
             RequestContext context, ListPartitionReassignmentsRequestData request) {
-        if (BalanceRequests.isIn(request)) {
-            return balancer.answer(context, request, new ListPartitionReassignmentsResponseData());
-        }
         MetadataImage image = broker.quorum().image();
         ListPartitionReassignmentsResponseData response = new ListPartitionReassignmentsResponseData();
         if (request.topics() == null) {

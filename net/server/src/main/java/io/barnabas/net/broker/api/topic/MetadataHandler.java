@@ -12,7 +12,6 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.ClusterView;
-import io.barnabas.net.broker.MetadataBarrier;
 import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.NodeEndpoints;
@@ -23,8 +22,6 @@ import io.barnabas.net.broker.connection.CutOffNode;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.offsets.OffsetsView;
 import io.barnabas.net.broker.security.access.Access;
-import io.barnabas.net.feature.copy.link.status.IntactTopics;
-import io.barnabas.net.feature.copy.link.status.UnconfirmedSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,13 +66,11 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private final Broker broker;
     private final TopicMutations mutations;
     private final TopicReadiness readiness;
-    private final MetadataBarrier barrier;
 
     public MetadataHandler(Broker broker) {
         this.broker = broker;
         this.mutations = new TopicMutations(broker, 0);
         this.readiness = new TopicReadiness(broker);
-        this.barrier = new MetadataBarrier(broker.quorum());
     }
 
     /** Whether the response has many topics or partitions. */
@@ -100,20 +95,6 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
             return CompletableFuture.failedFuture(CutOffNode.refusal());
         }
         Map<String, Errors> refused = new HashMap<>();
-        if (UnconfirmedSource.isAskedFor(request)) {
-            return CompletableFuture.completedFuture(UnconfirmedSource.addTo(
-                    respond(context, request, refused), broker.quorum().image()));
-        }
-        if (IntactTopics.isAskedFor(request)) {
-            return barrier.pass()
-                    .handleAsync(
-                            (_, failure) -> failure == null
-                                    ? IntactTopics.addTo(
-                                            respond(context, request, refused),
-                                            broker.quorum().image())
-                                    : respond(context, request, refused),
-                            context.eventLoop());
-        }
         Access access = context.access();
         boolean mayCreateAll = access.quietly().allowsCluster(Operation.CREATE);
         List<CompletableFuture<?>> creations = new ArrayList<>();

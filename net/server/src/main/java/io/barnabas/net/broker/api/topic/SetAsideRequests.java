@@ -4,7 +4,8 @@ import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.log.inspect.SetAsideFiles;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.metadata.rules.access.Operation;
-import io.barnabas.net.admin.field.ReportJson;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.SetAsideMessages;
 import io.barnabas.net.admin.message.SetAsideMessages.Contents;
 import io.barnabas.net.admin.message.SetAsideMessages.Listing;
@@ -12,24 +13,24 @@ import io.barnabas.net.admin.message.SetAsideMessages.Log;
 import io.barnabas.net.admin.message.SetAsideMessages.Part;
 import io.barnabas.net.admin.message.SetAsideMessages.Query;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.admin.AdminDispatcher;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.feature.copy.link.status.rules.MirroredBackRule;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers the {@link SetAsideMessages} of clients that may describe the cluster, a few at a time and never on an event loop. */
-final class SetAsideRequests {
+/** Serves the requests about this node's set-aside logs, a few at a time and never on an event loop. */
+public final class SetAsideRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(SetAsideRequests.class);
     private static final int AT_ONCE = 4;
@@ -45,7 +46,7 @@ final class SetAsideRequests {
             new ArrayBlockingQueue<>(MAX_WAITING),
             Thread.ofPlatform().daemon().name("set-aside-request-", 0).factory());
 
-    SetAsideRequests(Broker broker) {
+    public SetAsideRequests(Broker broker) {
         this.broker = broker;
         threads.allowCoreThreadTimeOut(true);
     }
@@ -59,38 +60,44 @@ final class SetAsideRequests {
                 .toList();
     }
 
-    CompletableFuture<DescribeLogDirsResponseData> handle(Access access, String query) {
+    public void register(AdminDispatcher admin) {
+        admin.serve(AdminApis.SET_ASIDE_LIST, (_, _) -> run(this::list));
+        admin.serve(
+                AdminApis.SET_ASIDE_DESCRIBE, (context, query) -> run(() -> describe(open(context.access(), query))));
+        admin.serve(
+                AdminApis.SET_ASIDE_READ, (context, query) -> run(() -> read(open(context.access(), query), query)));
+        admin.serve(AdminApis.SET_ASIDE_DELETE, (_, query) -> run(() -> delete(query.ids())));
+    }
+
+    private interface DiskWork<T> {
+        T run() throws IOException;
+    }
+
+    private <T> CompletableFuture<T> run(DiskWork<T> work) {
         try {
-            return CompletableFuture.supplyAsync(() -> answer(access, query), threads);
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        try {
+                            return work.run();
+                        } catch (IOException e) {
+                            throw AdminException.refused(DiskFault.reasonOf(e));
+                        }
+                    },
+                    threads);
         } catch (RejectedExecutionException e) {
-            return CompletableFuture.completedFuture(
-                    SetAsideMessages.refusal("too many requests for set-aside logs are waiting"));
+            throw AdminException.unavailable("too many requests for set-aside logs are waiting");
         }
     }
 
-    private DescribeLogDirsResponseData answer(Access access, String json) {
-        try {
-            Query query = Optional.ofNullable(ReportJson.read(json, Query.class))
-                    .orElseThrow(() -> new IOException("the request is empty"));
-            return switch (query.action()) {
-                case LIST -> SetAsideMessages.response(list());
-                case DESCRIBE -> {
-                    SetAsideFiles files = open(access, query);
-                    yield SetAsideMessages.response(new Contents(
-                            files.segments(),
-                            files.journaled().orElse(null),
-                            files.startOffset(),
-                            files.reachedOffset()));
-                }
-                case READ -> {
-                    SetAsideFiles.Part part = open(access, query).read(query.file(), query.position());
-                    yield SetAsideMessages.response(new Part(part.fault().orElse(null), part.next()), part.batches());
-                }
-                case DELETE -> delete(access, query.ids());
-            };
-        } catch (IOException e) {
-            return SetAsideMessages.refusal(DiskFault.reasonOf(e));
-        }
+    private static Contents describe(SetAsideFiles files) throws IOException {
+        return new Contents(
+                files.segments(), files.journaled().orElse(null), files.startOffset(), files.reachedOffset());
+    }
+
+    private static SetAsideMessages.Batches read(SetAsideFiles files, Query query) throws IOException {
+        SetAsideFiles.Part part = files.read(query.file(), query.position());
+        return new SetAsideMessages.Batches(
+                new Part(part.fault().orElse(null), part.next()), ByteBuffer.wrap(part.batches()));
     }
 
     private Listing list() {
@@ -133,10 +140,7 @@ final class SetAsideRequests {
         return new SetAsideFiles(log.path());
     }
 
-    private DescribeLogDirsResponseData delete(Access access, List<String> ids) throws IOException {
-        if (!access.allowsCluster(Operation.ALTER)) {
-            throw new IOException("you may not alter the cluster");
-        }
+    private int delete(List<String> ids) throws IOException {
         Set<String> wanted = new HashSet<>(ids);
         for (SetAsideLog log : broker.partitions().setAside().list()) {
             if (wanted.contains(log.id())) {
@@ -148,6 +152,6 @@ final class SetAsideRequests {
                         log.partition());
             }
         }
-        return SetAsideMessages.response(ids.size());
+        return ids.size();
     }
 }

@@ -1,26 +1,32 @@
 package io.barnabas.net.feature.copy.link;
 
 import io.barnabas.metadata.MetadataQuorum;
+import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.MetadataImage;
+import io.barnabas.net.admin.AdminApi;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.MetadataBarrier;
+import io.barnabas.net.broker.admin.AdminDispatcher;
+import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.control.LinkControl;
 import io.barnabas.net.feature.copy.link.control.LinkViews;
 import io.barnabas.net.feature.copy.link.control.SourceCheck;
 import io.barnabas.net.feature.copy.link.failover.Failovers;
-import io.barnabas.net.feature.copy.link.failover.MirrorLeaders;
-import io.barnabas.net.feature.copy.link.failover.rules.DrainOrder;
-import io.barnabas.net.feature.copy.link.failover.rules.FailoverOrder;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkSpec;
-import io.barnabas.net.feature.copy.link.message.ReverseMessages;
+import io.barnabas.net.feature.copy.link.message.LinkView;
 import io.barnabas.net.feature.copy.link.reverse.ReverseRequests;
+import io.barnabas.net.feature.copy.link.status.IntactTopics;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
+import io.barnabas.net.feature.copy.link.status.NodeLinkReports;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+import io.barnabas.net.feature.copy.mirror.rules.TopicSelection;
 import java.util.List;
-import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +61,7 @@ public final class LinkService implements AutoCloseable {
     private void startParts() {
         try {
             parts();
-        } catch (LinkException e) {
+        } catch (AdminException e) {
             LOG.debug("cannot start the link service: {}", e.getMessage());
         }
     }
@@ -63,7 +69,7 @@ public final class LinkService implements AutoCloseable {
     /** Returns the parts, which the first call starts. */
     private synchronized LinkParts parts() {
         if (subscription == null) {
-            throw LinkException.unavailable("node " + broker.nodeId() + (isClosed ? " stops" : " starts"));
+            throw AdminException.unavailable("node " + broker.nodeId() + (isClosed ? " stops" : " starts"));
         }
         if (parts == null) {
             parts = new LinkParts(broker);
@@ -71,41 +77,69 @@ public final class LinkService implements AutoCloseable {
         return parts;
     }
 
-    /**
-     * Carries out a request on this node, and returns a record that can be written as JSON. It may block.
-     *
-     * @throws LinkException when the request is not carried out
-     */
-    Object answer(LinkRequest request) {
-        MetadataImage image = broker.quorum().image();
+    /** Registers the handlers of the requests about links. */
+    public void register(AdminDispatcher admin) {
         LinkControl control = new LinkControl(broker);
-        String name = request.name();
-        return switch (request.action()) {
-            case LIST -> LinkViews.all(image);
-            case DESCRIBE -> LinkViews.full(image, LinkCalls.named(image, name));
-            case STATUS ->
-                new LinkSurvey(broker)
-                        .answer(
-                                name.isEmpty() ? image.links().all() : List.of(LinkCalls.named(image, name)),
-                                request.body(LinkStatus.Query.class));
-            case CREATE -> control.create(name, request.body(LinkSpec.class));
-            case UPDATE -> control.update(name, request.body(LinkSpec.class));
-            case PAUSE -> control.setPaused(name, true);
-            case RESUME -> control.setPaused(name, false);
-            case FAIL_OVER -> failovers(name).failOver(name, request.body(FailoverOrder.class));
-            case DRAIN -> failovers(name).drain(name, request.body(DrainOrder.class));
-            case DRAIN_PROGRESS -> failovers(name).drainProgress(name, request.body(UUID.class));
-            case MIRROR_LEADERS -> parts().failovers().ledPartitions(name, request.body(MirrorLeaders.Question.class));
-            case REVERSE -> new ReverseRequests(broker).begin(name, request.body(ReverseMessages.Order.class));
-            case REVERSE_PROGRESS -> new ReverseRequests(broker).progress(name, parts().reverser());
-            case TRUNCATION_POINT ->
-                new ReverseRequests(broker).point(request.body(ReverseMessages.PointQuestion.class));
-            case FORGET_FORK_OFFSETS -> new ReverseRequests(broker).forgetForkOffsets(request.body(UUID.class));
-            case CLEAR_GAPS -> control.clearGaps(name);
-            case DELETE -> control.delete(request.body(UUID.class));
-            case BEGIN_RESTORE -> LinkViews.all(LinkCalls.beginRestore(broker));
-            case PROBE -> SourceCheck.probe(name, request.body(LinkSpec.class));
-        };
+        ReverseRequests reverse = new ReverseRequests(broker);
+        serve(
+                admin,
+                AdminApis.LINK_LIST,
+                (_, _) -> LinkViews.all(broker.quorum().image()));
+        serve(admin, AdminApis.LINK_DESCRIBE, (name, _) -> describe(name));
+        serve(admin, AdminApis.LINK_STATUS, this::status);
+        serve(admin, AdminApis.LINK_CREATE, control::create);
+        serve(admin, AdminApis.LINK_UPDATE, control::update);
+        serve(admin, AdminApis.LINK_PAUSE, (name, _) -> control.setPaused(name, true));
+        serve(admin, AdminApis.LINK_RESUME, (name, _) -> control.setPaused(name, false));
+        serve(admin, AdminApis.LINK_CLEAR_GAPS, (name, _) -> control.clearGaps(name));
+        serve(admin, AdminApis.LINK_DELETE, (_, id) -> control.delete(id));
+        serve(admin, AdminApis.LINK_PROBE, SourceCheck::probe);
+        serve(admin, AdminApis.LINK_FAIL_OVER, (name, order) -> failovers(name).failOver(name, order));
+        serve(admin, AdminApis.LINK_DRAIN, (name, order) -> failovers(name).drain(name, order));
+        serve(
+                admin,
+                AdminApis.LINK_DRAIN_PROGRESS,
+                (name, id) -> failovers(name).drainProgress(name, id));
+        serve(
+                admin,
+                AdminApis.LINK_MIRROR_LEADERS,
+                (name, question) -> parts().failovers().ledPartitions(name, question));
+        serve(admin, AdminApis.LINK_REVERSE, reverse::begin);
+        serve(admin, AdminApis.LINK_REVERSE_PROGRESS, (name, _) -> reverse.progress(name, parts().reverser()));
+        serve(admin, AdminApis.LINK_TRUNCATION_POINT, (_, question) -> reverse.point(question));
+        serve(admin, AdminApis.LINK_FORGET_FORK_OFFSETS, (_, id) -> reverse.forgetForkOffsets(id));
+        serve(admin, AdminApis.LINK_BEGIN_RESTORE, (_, _) -> LinkViews.all(LinkCalls.beginRestore(broker)));
+        admin.serve(
+                AdminApis.NODE_LINK_REPORT,
+                (_, id) -> CompletableFuture.completedFuture(NodeLinkReports.of(broker, id)));
+        MetadataBarrier barrier = new MetadataBarrier(broker.quorum());
+        admin.serve(AdminApis.INTACT_TOPICS, (_, topics) -> IntactTopics.answer(broker, barrier, topics));
+        admin.serve(
+                AdminApis.UNCONFIRMED_RECOVERY,
+                (_, _) -> CompletableFuture.completedFuture(
+                        DeletionHold.coversCluster(broker.quorum().image())));
+    }
+
+    private static <B, A> void serve(
+            AdminDispatcher admin, AdminApi<LinkRequest<B>, A> api, BiFunction<String, B, A> handler) {
+        admin.serve(api, AdminHandler.blocking(request -> {
+            try {
+                return handler.apply(request.name(), request.body());
+            } catch (TopicSelection.TooComplexException e) {
+                throw AdminException.refused(e.getMessage() + "; simplify it");
+            }
+        }));
+    }
+
+    private LinkView describe(String name) {
+        MetadataImage image = broker.quorum().image();
+        return LinkViews.full(image, LinkCalls.named(image, name));
+    }
+
+    private LinkStatus.All status(String name, LinkStatus.Query query) {
+        MetadataImage image = broker.quorum().image();
+        return new LinkSurvey(broker)
+                .answer(name.isEmpty() ? image.links().all() : List.of(LinkCalls.named(image, name)), query);
     }
 
     /** Fails for an unknown link before any part is started. */

@@ -1,8 +1,7 @@
 package io.barnabas.net.feature.copy.link;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.http.Page;
@@ -12,10 +11,7 @@ import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverOrder;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
-import io.barnabas.net.feature.copy.link.message.LinkAnswer;
-import io.barnabas.net.feature.copy.link.message.LinkMessages;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
-import io.barnabas.net.feature.copy.link.message.LinkRequest.Action;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
@@ -27,13 +23,11 @@ public final class LinksPage implements Page {
 
     public static final String PATH = "/api/v1/links";
 
-    private final Broker broker;
     private final Questions questions;
 
     private record Order(@Nullable String action, @Nullable String name, boolean dryRun, boolean yes) {}
 
     public LinksPage(Broker broker) {
-        this.broker = broker;
         this.questions = new Questions(broker);
     }
 
@@ -42,35 +36,15 @@ public final class LinksPage implements Page {
         if (!visit.path().equals(PATH)) {
             throw new RefusedException(404, "there is nothing at " + visit.path());
         }
-        LinkRequest request = request(visit);
-        NodeInfo self = broker.quorum()
-                .image()
-                .node(broker.nodeId())
-                .orElseThrow(() -> new RefusedException(503, "this node is not registered"));
-        LinkAnswer answer = LinkMessages.answerIn(
-                        questions.ask(visit, self, LinkMessages.VERSION, LinkMessages.request(request)))
-                .orElseThrow(() -> new RefusedException(
-                        403,
-                        visit.principal() + " may not " + (request.action().isOrder() ? "alter" : "describe")
-                                + " the cluster"));
-        if (answer.error() != null) {
-            throw new RefusedException(answer.retriable() ? 503 : 409, answer.error());
-        }
-        if (request.action() == Action.FAIL_OVER
-                && !request.body(FailoverOrder.class).dryRun()
-                && answer.get(FailoverReport.class).outcome() == FailoverReport.Outcome.DRY_RUN) {
-            throw new RefusedException(
-                    409,
-                    "nothing was changed: the source still responds, and a failover from a running source was"
-                            + " not confirmed");
-        }
-        return Reply.json(answer.get(JsonNode.class).toString());
+        return Reply.json(ReportJson.write(result(visit)));
     }
 
-    private static LinkRequest request(PageRequest visit) throws RefusedException, IOException {
+    private Record result(PageRequest visit) throws RefusedException, IOException, InterruptedException {
         if (visit.method().equals(HttpMethod.GET)) {
-            return LinkRequest.of(
-                    Action.STATUS, "", new LinkStatus.Query(visit.query("topic").orElse(null)));
+            return questions.ask(
+                    visit,
+                    AdminApis.LINK_STATUS,
+                    LinkRequest.of("", new LinkStatus.Query(visit.query("topic").orElse(null))));
         }
         if (!visit.method().equals(HttpMethod.POST)) {
             throw new RefusedException(405, "links accept only GET and POST");
@@ -84,11 +58,23 @@ public final class LinksPage implements Page {
             throw new RefusedException(400, "only a failover has a dry run");
         }
         return switch (String.valueOf(order.action())) {
-            case "pause" -> LinkRequest.of(Action.PAUSE, name);
-            case "resume" -> LinkRequest.of(Action.RESUME, name);
-            case "failover" -> LinkRequest.of(Action.FAIL_OVER, name, new FailoverOrder(order.dryRun(), order.yes()));
+            case "pause" -> questions.ask(visit, AdminApis.LINK_PAUSE, LinkRequest.of(name));
+            case "resume" -> questions.ask(visit, AdminApis.LINK_RESUME, LinkRequest.of(name));
+            case "failover" -> failOver(visit, name, new FailoverOrder(order.dryRun(), order.yes()));
             default -> throw new RefusedException(400, "the action must be pause, resume or failover");
         };
+    }
+
+    private FailoverReport failOver(PageRequest visit, String name, FailoverOrder order)
+            throws RefusedException, InterruptedException {
+        FailoverReport report = questions.ask(visit, AdminApis.LINK_FAIL_OVER, LinkRequest.of(name, order));
+        if (!order.dryRun() && report.outcome() == FailoverReport.Outcome.DRY_RUN) {
+            throw new RefusedException(
+                    409,
+                    "nothing was changed: the source still responds, and a failover from a running source was"
+                            + " not confirmed");
+        }
+        return report;
     }
 
     private static Order order(PageRequest visit) throws RefusedException, IOException {

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.api.ControlledCluster;
-import io.barnabas.net.feature.balance.BalanceRequests;
-import io.barnabas.net.feature.balance.Balancer;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
@@ -25,9 +23,8 @@ import org.junit.jupiter.api.Test;
 class ReassignmentHandlersTest {
 
     private final ControlledCluster cluster = new ControlledCluster(4);
-    private final BalanceRequests balancer = new BalanceRequests(cluster, new Balancer(cluster));
-    private final AlterPartitionReassignmentsHandler alter = new AlterPartitionReassignmentsHandler(cluster, balancer);
-    private final ListPartitionReassignmentsHandler list = new ListPartitionReassignmentsHandler(cluster, balancer);
+    private final AlterPartitionReassignmentsHandler alter = new AlterPartitionReassignmentsHandler(cluster);
+    private final ListPartitionReassignmentsHandler list = new ListPartitionReassignmentsHandler(cluster);
     private final Caller caller = new Caller();
 
     @AfterEach

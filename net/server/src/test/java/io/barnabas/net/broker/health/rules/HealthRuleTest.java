@@ -2,16 +2,19 @@ package io.barnabas.net.broker.health.rules;
 
 import static io.barnabas.net.broker.health.rules.Scene.MB;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.rules.SpaceStage;
-import io.barnabas.net.admin.field.TaggedFields;
-import io.barnabas.net.broker.health.VerdictJson;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.broker.health.rules.Finding.Kind;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.junit.jupiter.api.Test;
 
 class HealthRuleTest {
@@ -186,22 +189,24 @@ class HealthRuleTest {
         Verdict verdict = HealthRule.verdict(scene.observe().restrictedTo("mine"::equals));
 
         assertThat(verdict.partitions()).isEqualTo(new Verdict.Partitions(1, 0, 0, 1, 0));
-        assertThat(VerdictJson.write(verdict)).contains("mine:0").doesNotContain("secret", "/data", "add-voter");
+        assertThat(ReportJson.write(verdict)).contains("mine:0").doesNotContain("secret", "/data", "add-voter");
     }
 
     @Test
     void aVerdictSurvivesTheWireAndValuesOfLaterReleasesAreNotTakenForHealth() throws Exception {
         scene.topic("t", 1, 2, 3).leaderless().stopped(1, "is damaged").replaced(2);
-        DescribeClusterResponseData response = VerdictJson.addTo(new DescribeClusterResponseData(), scene.verdict());
-        assertThat(VerdictJson.in(response)).contains(scene.verdict());
-        assertThat(VerdictJson.in(new DescribeClusterResponseData())).isEmpty();
+        ApiMessage response = AdminApis.HEALTH.withAnswer(new DescribeClusterResponseData(), scene.verdict());
+        assertThat(AdminApis.HEALTH.answerIn(response)).isEqualTo(scene.verdict());
+        assertThatThrownBy(() -> AdminApis.HEALTH.answerIn(new DescribeClusterResponseData()))
+                .isInstanceOfSatisfying(
+                        AdminException.class, e -> assertThat(e.isUnsupported()).isTrue());
 
-        String later = VerdictJson.write(scene.verdict())
+        String later = ReportJson.write(scene.verdict())
                 .replace("\"status\":\"error\"", "\"more\":1,\"status\":\"burning\"")
                 .replace("replicas_stopped", "flooded");
         DescribeClusterResponseData ofLater = new DescribeClusterResponseData();
-        new TaggedFields(ofLater.unknownTaggedFields()).add(10_000, later);
-        Verdict read = VerdictJson.in(ofLater).orElseThrow();
+        AdminApis.HEALTH.carrier().tag().put(ofLater, later);
+        Verdict read = AdminApis.HEALTH.answerIn(ofLater);
         assertThat(later).contains("burning");
         assertThat(read.status()).isEqualTo(Severity.ERROR);
         assertThat(read.unavailable("t", 0).orElseThrow().cause()).isEqualTo(Cause.NO_ANSWER);

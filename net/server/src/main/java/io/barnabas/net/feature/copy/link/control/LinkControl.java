@@ -13,11 +13,11 @@ import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.link.control.SelectionCheck.Selected;
 import io.barnabas.net.feature.copy.link.message.LinkChange;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.link.message.LinkSpec;
 import io.barnabas.net.feature.copy.link.message.LinkView;
 import io.barnabas.net.feature.copy.link.source.SourceSettings;
@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Creates, updates, pauses, resumes and deletes links. Its methods block, and fail with a {@link LinkException}. */
+/** Creates, updates, pauses, resumes and deletes links. Its methods block, and fail with a {@link AdminException}. */
 public final class LinkControl {
 
     private final Broker broker;
@@ -42,7 +42,7 @@ public final class LinkControl {
         UUID id = Optional.ofNullable(spec.id()).orElseGet(UUID::randomUUID);
         if (image.links().withId(id).isEmpty()) {
             LinkRules.creationError(image, name, Link.State.ACTIVE).ifPresent(error -> {
-                throw LinkException.refused(error);
+                throw AdminException.refused(error);
             });
         }
         requireValid(image, spec);
@@ -64,7 +64,7 @@ public final class LinkControl {
             return change(apply(image, update, spec), name, checked, Selected.UNCHANGED, List.of());
         }
         if (link.state() == Link.State.REVERSING) {
-            throw LinkException.refused("link '" + name + "' is being reversed; change its topics when it is active");
+            throw AdminException.refused("link '" + name + "' is being reversed; change its topics when it is active");
         }
         rehearse(image, update);
         Selected selected = SelectionCheck.check(image, name, checked.definition());
@@ -108,8 +108,8 @@ public final class LinkControl {
         int nodes = NodeOverrides.stayingNodes(image).size();
         Integer factor = spec.replicationFactor();
         if (factor != null && factor > nodes) {
-            throw LinkException.refused("replication factor " + factor + " needs that many nodes, but this cluster has "
-                    + Words.count(nodes, "node"));
+            throw AdminException.refused("replication factor " + factor
+                    + " needs that many nodes, but this cluster has " + Words.count(nodes, "node"));
         }
     }
 
@@ -120,7 +120,7 @@ public final class LinkControl {
         if (spec.settings() == null
                 && SourceSettings.hasLogin(link.source().secretSettings())
                 && !link.source().addresses().containsAll(addresses)) {
-            throw LinkException.refused(
+            throw AdminException.refused(
                     "the stored password is not sent to a new address; specify --source-config together"
                             + " with --from");
         }
@@ -153,7 +153,7 @@ public final class LinkControl {
     public static MetadataImage rehearse(MetadataImage image, LinkCommand command) {
         return switch (MetadataRules.apply(image, command, image.index() + 1)) {
             case Outcome.Changed changed -> changed.image();
-            case Outcome.Refused refused -> throw LinkException.refused(refused.message());
+            case Outcome.Refused refused -> throw AdminException.refused(refused.message());
         };
     }
 

@@ -6,9 +6,9 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.common.config.Origin;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.mirror.rules.TopicSelection;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,7 +48,7 @@ final class SelectionCheck {
         this.definition = definition;
     }
 
-    /** @throws LinkException when the link could not mirror its selection */
+    /** @throws AdminException when the link could not mirror its selection */
     static Selected check(MetadataImage image, String name, Link.Definition definition) {
         return SourceCheck.with(name, definition.source(), new SelectionCheck(image, name, definition)::check);
     }
@@ -57,7 +57,7 @@ final class SelectionCheck {
         try {
             return TopicSelection.ofLink(topics);
         } catch (PatternSyntaxException e) {
-            throw LinkException.refused(
+            throw AdminException.refused(
                     "'" + e.getPattern() + "' is not a valid regular expression: " + e.getDescription());
         }
     }
@@ -67,7 +67,7 @@ final class SelectionCheck {
         Set<String> shown = source.listTopics().names().get();
         List<String> unmatched = selection.unmatched(shown);
         if (!unmatched.isEmpty() && shown.stream().noneMatch(selection::includes)) {
-            throw LinkException.refused(String.join("; ", unmatched)
+            throw AdminException.refused(String.join("; ", unmatched)
                     + "; check the names, and that the user of --source-config may describe the topics");
         }
         unmatched.forEach(message -> warnings.add(message + "; it will be mirrored if it is created later"));
@@ -133,7 +133,7 @@ final class SelectionCheck {
                 .map(TopicDescription::name)
                 .toList();
         if (!denied.isEmpty()) {
-            throw LinkException.refused("the user of --source-config may not " + verb + " " + Words.some(denied)
+            throw AdminException.refused("the user of --source-config may not " + verb + " " + Words.some(denied)
                     + "; allow " + operation + " at the source, or exclude these topics with --topic");
         }
     }
@@ -142,7 +142,7 @@ final class SelectionCheck {
         List<String> conflicts =
                 topics.stream().flatMap(topic -> conflict(topic).stream()).toList();
         if (!conflicts.isEmpty()) {
-            throw LinkException.refused(Words.some(conflicts)
+            throw AdminException.refused(Words.some(conflicts)
                     + "; exclude these topics with --topic, or delete them here if their records are not needed");
         }
     }

@@ -6,11 +6,11 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.LinkSource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.kafkaclient.BoundedClients;
 import io.barnabas.net.common.text.Words;
-import io.barnabas.net.feature.copy.link.message.LinkAnswer;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
 import io.barnabas.net.feature.copy.link.message.LinkSpec;
 import io.barnabas.net.feature.copy.link.message.SourceProbe;
@@ -55,31 +55,33 @@ public final class SourceCheck {
     /**
      * Turns what a command has sent into the definition of a link, with the id of the cluster that answers at its addresses.
      *
-     * @throws LinkException when it is invalid, or a node cannot use it
+     * @throws AdminException when it is invalid, or a node cannot use it
      */
     public static Checked check(Broker broker, String name, LinkSpec spec) {
         LinkSource given = sourceOf(spec);
         MetadataImage image = broker.quorum().image();
-        LinkRequest request = LinkRequest.of(LinkRequest.Action.PROBE, name, spec);
-        Map<Integer, CompletableFuture<LinkAnswer>> others = new TreeMap<>();
+
+        Map<Integer, CompletableFuture<SourceProbe>> others = new TreeMap<>();
         for (NodeInfo node : image.nodes().values()) {
             if (!node.fenced() && node.id() != broker.nodeId()) {
-                others.put(node.id(), LinkCalls.send(broker, node, request, PROBE_TIMEOUT));
+                others.put(
+                        node.id(),
+                        broker.peers().ask(node, AdminApis.LINK_PROBE, LinkRequest.of(name, spec), PROBE_TIMEOUT));
             }
         }
         SourceProbe own = probe(name, spec);
         if (own.clusterId().equals(image.clusterId())) {
-            throw LinkException.refused(String.join(",", given.addresses())
+            throw AdminException.refused(String.join(",", given.addresses())
                     + " is this cluster itself; specify the address of the other cluster");
         }
         List<String> warnings = new ArrayList<>();
         compare(broker.nodeId(), own, own, warnings);
         others.forEach((node, answer) -> {
             try {
-                compare(node, answer.join().get(SourceProbe.class), own, warnings);
-            } catch (LinkException e) {
+                compare(node, LinkCalls.await(answer), own, warnings);
+            } catch (AdminException e) {
                 if (!e.isRetriable()) {
-                    throw LinkException.refused("node " + broker.nodeId() + " can reach the source, but node " + node
+                    throw AdminException.refused("node " + broker.nodeId() + " can reach the source, but node " + node
                             + " cannot. " + e.getMessage());
                 }
                 warnings.add("could not ask node " + node + " whether it can reach the source");
@@ -95,7 +97,7 @@ public final class SourceCheck {
 
     private static void compare(int node, SourceProbe found, SourceProbe own, List<String> warnings) {
         if (!found.clusterId().equals(own.clusterId())) {
-            throw LinkException.refused("That node finds cluster " + found.clusterId()
+            throw AdminException.refused("That node finds cluster " + found.clusterId()
                     + " at those addresses instead of " + own.clusterId() + ".");
         }
         if (!found.unreachable().isEmpty()) {
@@ -109,7 +111,7 @@ public final class SourceCheck {
         LinkSource source = sourceOf(spec);
         // Kafka's clients would try a closed port until their timeout.
         if (unreachable(source.addresses()).size() == source.addresses().size()) {
-            throw LinkException.refused("the nodes cannot connect to " + String.join(",", source.addresses())
+            throw AdminException.refused("the nodes cannot connect to " + String.join(",", source.addresses())
                     + "; check that the source is running and that this cluster can reach it at this address");
         }
         return with(name, source, admin -> {
@@ -133,11 +135,11 @@ public final class SourceCheck {
             LinkProblem problem = SourceProblems.of(source, e);
             boolean mayNeedLogin = problem.kind() == LinkProblem.Kind.SOURCE_UNREACHABLE
                     && source.secretSettings().isEmpty();
-            throw LinkException.refused((problem.text() + " " + problem.advice()).strip()
+            throw AdminException.refused((problem.text() + " " + problem.advice()).strip()
                     + (mayNeedLogin ? " A source with TLS or authentication needs --source-config FILE." : ""));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw LinkException.unavailable("the node is stopping");
+            throw AdminException.unavailable("the node is stopping");
         }
     }
 
@@ -145,16 +147,16 @@ public final class SourceCheck {
     private static LinkSource sourceOf(LinkSpec spec) {
         List<String> addresses = requireNonNullElse(spec.addresses(), List.of());
         if (addresses.isEmpty() || addresses.size() > MOST_ADDRESSES) {
-            throw LinkException.refused("a link needs 1 to " + MOST_ADDRESSES + " source addresses");
+            throw AdminException.refused("a link needs 1 to " + MOST_ADDRESSES + " source addresses");
         }
         for (String address : addresses) {
             if (!address.matches("(\\[[\\w:.%]+]|[\\w.-]{1,253}):\\d{1,5}") || Utils.getPort(address) > 0xFFFF) {
-                throw LinkException.refused("'" + address + "' is not a valid address; expected HOST:PORT");
+                throw AdminException.refused("'" + address + "' is not a valid address; expected HOST:PORT");
             }
         }
         Map<String, String> settings = requireNonNullElse(spec.settings(), Map.of());
         SourceSettings.validationError(settings).ifPresent(error -> {
-            throw LinkException.refused(error);
+            throw AdminException.refused(error);
         });
         return new LinkSource("", addresses, settings);
     }

@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.recordio.PartitionReader;
@@ -14,7 +15,6 @@ import io.barnabas.net.feature.copy.compare.RecordReader;
 import io.barnabas.net.feature.copy.compare.rules.Description;
 import io.barnabas.net.feature.copy.compare.rules.Item;
 import io.barnabas.net.feature.copy.compare.rules.RecordTally;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.mirror.rules.CopySettings.Value;
 import java.io.IOException;
 import java.time.Duration;
@@ -205,17 +205,17 @@ final class ComparedStandby implements ComparedCopy {
         return broker.quorum()
                 .image()
                 .topic(name)
-                .orElseThrow(() -> LinkException.unavailable("topic '" + name + "' was deleted"));
+                .orElseThrow(() -> AdminException.unavailable("topic '" + name + "' was deleted"));
     }
 
-    private static LinkException unreadable(IOException e) {
-        return LinkException.unavailable("a mirror partition cannot be read: " + Causes.message(e));
+    private static AdminException unreadable(IOException e) {
+        return AdminException.unavailable("a mirror partition cannot be read: " + Causes.message(e));
     }
 
     private <A extends ApiMessage> A ask(int nodeId, short version, ApiMessage request, Class<A> answer) {
         MetadataImage image = broker.quorum().image();
         NodeInfo node =
-                image.node(nodeId).orElseThrow(() -> LinkException.unavailable("a mirror partition has no leader"));
+                image.node(nodeId).orElseThrow(() -> AdminException.unavailable("a mirror partition has no leader"));
         return answer.cast(Waits.get(broker.peers().ask(node, version, request, TIMEOUT), TIMEOUT, "node " + nodeId));
     }
 }

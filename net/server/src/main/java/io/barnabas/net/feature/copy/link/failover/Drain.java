@@ -3,6 +3,7 @@ package io.barnabas.net.feature.copy.link.failover;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.compare.ClusterException;
@@ -10,7 +11,6 @@ import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainRule;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverRule;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import io.barnabas.net.feature.copy.link.status.rules.LinkWords;
@@ -109,7 +109,7 @@ final class Drain {
                     throw e;
                 }
                 retry("the source: " + Causes.message(e));
-            } catch (LinkException e) {
+            } catch (AdminException e) {
                 if (!e.isRetriable()) {
                     throw e;
                 }
@@ -143,10 +143,10 @@ final class Drain {
     private Link link() {
         Link link = failover.link(original.name());
         if (!link.id().equals(original.id()) || !link.source().equals(original.source())) {
-            throw LinkException.refused("the source of the link was changed during the drain");
+            throw AdminException.refused("the source of the link was changed during the drain");
         }
         if (link.state() == Link.State.PAUSED) {
-            throw LinkException.refused(
+            throw AdminException.refused(
                     "the link is paused, and a drain needs an active link; run 'barnabas link resume " + link.name()
                             + "' first");
         }
@@ -212,7 +212,7 @@ final class Drain {
     private Link unchanged(Link pinned) {
         Link link = link();
         if (link.epoch() != pinned.epoch()) {
-            throw LinkException.unavailable("the link was changed during the drain");
+            throw AdminException.unavailable("the link was changed during the drain");
         }
         return link;
     }
@@ -230,14 +230,14 @@ final class Drain {
                 .findFirst()
                 .ifPresent(problem -> {
                     checkedStatus(link());
-                    throw LinkException.unavailable(problem.text());
+                    throw AdminException.unavailable(problem.text());
                 });
     }
 
     private LinkStatus checkedStatus(Link link) {
         LinkStatus status = failover.status(link);
         DrainRule.refusal(status).ifPresent(reason -> {
-            throw LinkException.refused(reason);
+            throw AdminException.refused(reason);
         });
         return status;
     }
@@ -285,7 +285,7 @@ final class Drain {
         long startNs = System.nanoTime();
         while (!source.isRefusedEverywhere(closing.closed())) {
             if (System.nanoTime() - startNs > QUIET.toNanos()) {
-                throw LinkException.unavailable("not all nodes of the source have closed its topics");
+                throw AdminException.unavailable("not all nodes of the source have closed its topics");
             }
             session.pause(Duration.ofMillis(50));
         }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.common.config.Origin;
 import io.barnabas.net.common.text.Words;
@@ -15,7 +16,6 @@ import io.barnabas.net.feature.copy.compare.rules.Description;
 import io.barnabas.net.feature.copy.compare.rules.Difference;
 import io.barnabas.net.feature.copy.compare.rules.Item;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.mirror.CopiedTopics;
 import io.barnabas.net.feature.copy.mirror.FinalComparison;
 import io.barnabas.net.feature.copy.mirror.SourceGroups;
@@ -51,7 +51,7 @@ record DrainComparison(
      * or a group has become one of the {@link #heldGroups}.
      *
      * @param ends the offsets at which the partitions end in both clusters
-     * @throws LinkException when they differ
+     * @throws AdminException when they differ
      */
     Optional<List<String>> run(Link link, List<TopicInfo> mirrors, Map<TopicPartition, Long> ends) {
         ClusterReader reader = source.reader();
@@ -93,7 +93,7 @@ record DrainComparison(
         result.differences().stream().filter(Difference::isExpected).forEach(one -> notes.add(one + "."));
         if (!result.isEqual()) {
             result.unexpected().forEach(one -> session.say("difference: " + one));
-            throw LinkException.refused("the comparison of this cluster with the source found "
+            throw AdminException.refused("the comparison of this cluster with the source found "
                     + Words.count(result.unexpected().size(), "difference"));
         }
         return Optional.of(notes);

@@ -1,9 +1,9 @@
 package io.barnabas.net.feature.copy.link.failover;
 
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainOrder;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,16 +60,16 @@ final class DrainSession {
         return ended.isDone();
     }
 
-    /** @throws LinkException when the drain has to be given up */
+    /** @throws AdminException when the drain has to be given up */
     void check() {
         if (!isLeader.getAsBoolean()) {
-            throw LinkException.refused("this node no longer leads the metadata quorum");
+            throw AdminException.refused("this node no longer leads the metadata quorum");
         }
         if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) > order.timeoutMs()) {
-            throw LinkException.refused("--timeout expired while waiting for " + awaited);
+            throw AdminException.refused("--timeout expired while waiting for " + awaited);
         }
         if (System.nanoTime() - polledNs > LEASE.toNanos()) {
-            throw LinkException.refused("the command stopped polling for progress");
+            throw AdminException.refused("the command stopped polling for progress");
         }
     }
 

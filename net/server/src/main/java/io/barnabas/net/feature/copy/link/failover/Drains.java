@@ -6,13 +6,13 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.compare.ClusterException;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainOrder;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
 import java.time.Duration;
 import java.util.List;
@@ -112,7 +112,7 @@ final class Drains implements AutoCloseable {
 
     private void requireLeader() {
         if (!leads()) {
-            throw LinkException.unavailable("node " + broker.nodeId() + " does not lead the metadata quorum");
+            throw AdminException.unavailable("node " + broker.nodeId() + " does not lead the metadata quorum");
         }
     }
 
@@ -123,7 +123,7 @@ final class Drains implements AutoCloseable {
             return known;
         }
         if (known != null && !known.hasEnded()) {
-            throw LinkException.unavailable("another drain of link '" + link.name() + "' is in progress");
+            throw AdminException.unavailable("another drain of link '" + link.name() + "' is in progress");
         }
         DrainSession session = new DrainSession(order, this::leads);
         if (order.dryRun()) {
@@ -174,7 +174,7 @@ final class Drains implements AutoCloseable {
     }
 
     private static String reason(RuntimeException failure) {
-        if (!(failure instanceof LinkException || failure instanceof ClusterException)) {
+        if (!(failure instanceof AdminException || failure instanceof ClusterException)) {
             LOG.error("a drain has failed", failure);
         }
         return Causes.message(failure).replaceAll("\\.$", "");

@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.rules.HistoryNotes;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
@@ -15,7 +16,6 @@ import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport.Outcome;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverRule;
 import io.barnabas.net.feature.copy.link.failover.rules.LedMirror;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.link.status.LinkCheckpoints;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
@@ -66,7 +66,7 @@ final class Failover {
     Link link(String name) {
         Link link = LinkCalls.named(broker.quorum().image(), name);
         if (link.state() == Link.State.REVERSING) {
-            throw LinkException.refused("link '" + name
+            throw AdminException.refused("link '" + name
                     + "' is being reversed, so its topics still have records that the source does not have; wait"
                     + " for 'barnabas link reverse " + name
                     + "' to finish, or delete the link. Records that the reversal has already"
@@ -94,7 +94,7 @@ final class Failover {
         LinkCalls.propose(broker, new LinkCommand.SetLinkPaused(link.ref(), true, broker.nowMs()));
         Link paused = link(name);
         if (!paused.id().equals(link.id()) || paused.state() != Link.State.PAUSED) {
-            throw LinkException.unavailable("link '" + name + "' was changed concurrently");
+            throw AdminException.unavailable("link '" + name + "' was changed concurrently");
         }
         Map<TopicPartition, LedMirror> led = findLeaders(paused);
         commit(paused, starts(led), ends(led));

@@ -5,6 +5,7 @@ import io.barnabas.net.feature.copy.link.failover.rules.DrainOrder;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverOrder;
 import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
+import io.barnabas.net.feature.copy.link.failover.rules.LedMirror;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +46,7 @@ public final class Failovers implements AutoCloseable {
         return new DrainProgress.Lookup(drains.progress(link, id).orElse(null));
     }
 
-    public MirrorLeaders.Answer ledPartitions(String link, MirrorLeaders.Question question) {
+    public LedMirror.Answer ledPartitions(String link, LedMirror.Question question) {
         return leaders.answer(link, question);
     }
 

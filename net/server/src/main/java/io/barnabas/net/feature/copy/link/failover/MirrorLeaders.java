@@ -5,10 +5,13 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.report.RemoteCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.failover.rules.LedMirror;
+import io.barnabas.net.feature.copy.link.failover.rules.LedMirror.Answer;
+import io.barnabas.net.feature.copy.link.failover.rules.LedMirror.Question;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,12 +36,6 @@ public final class MirrorLeaders {
 
     private final Broker broker;
     private final Function<String, CompletableFuture<Void>> fetchersStopped;
-
-    /** @param index the metadata that the node must have applied before it answers */
-    public record Question(long index) {}
-
-    /** The partitions that one node leads. */
-    public record Answer(List<LedMirror> partitions) {}
 
     MirrorLeaders(Broker broker, Function<String, CompletableFuture<Void>> fetchersStopped) {
         this.broker = broker;
@@ -109,8 +106,7 @@ public final class MirrorLeaders {
      * @param isEnough gets the answers so far and the time since the start, and must become true in the end
      */
     Map<TopicPartition, LedMirror> gather(Link link, BiPredicate<Map<TopicPartition, LedMirror>, Duration> isEnough) {
-        LinkRequest request =
-                LinkRequest.of(LinkRequest.Action.MIRROR_LEADERS, link.name(), new Question(link.epoch()));
+        LinkRequest<Question> request = LinkRequest.of(link.name(), new Question(link.epoch()));
         Map<Integer, CompletableFuture<Answer>> asked = new HashMap<>();
         Map<TopicPartition, LedMirror> leaders = new HashMap<>();
         long startNs = System.nanoTime();
@@ -119,8 +115,8 @@ public final class MirrorLeaders {
                 if (!node.fenced()) {
                     asked.computeIfAbsent(
                             node.id(),
-                            _ -> LinkCalls.send(broker, node, request, ANSWER_TIMEOUT)
-                                    .thenApply(answer -> answer.get(Answer.class))
+                            _ -> broker.peers()
+                                    .ask(node, AdminApis.LINK_MIRROR_LEADERS, request, ANSWER_TIMEOUT)
                                     .exceptionally(_ -> new Answer(List.of())));
                 }
             }

@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.copy.link.failover;
 
 import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.common.config.DrainMark;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
@@ -8,7 +9,6 @@ import io.barnabas.net.feature.copy.compare.ClusterAccess;
 import io.barnabas.net.feature.copy.compare.ClusterException;
 import io.barnabas.net.feature.copy.compare.ClusterReader;
 import io.barnabas.net.feature.copy.compare.ConfiguredCluster;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
 import java.io.IOException;
 import java.time.Duration;
@@ -87,13 +87,13 @@ final class SourceTopics implements AutoCloseable {
             found = cluster.get(admin.describeCluster().clusterId());
         } catch (ClusterException e) {
             throw e.isTransient()
-                    ? LinkException.refused("the source at " + cluster.bootstrap()
+                    ? AdminException.refused("the source at " + cluster.bootstrap()
                             + " does not respond, and a drain needs it; if the source is lost, fail over without"
                             + " --drain")
                     : e;
         }
         if (!found.equals(link.source().clusterId())) {
-            throw LinkException.refused(
+            throw AdminException.refused(
                     cluster.bootstrap() + " belongs to cluster " + found + ", which is not the source");
         }
     }
@@ -280,7 +280,7 @@ final class SourceTopics implements AutoCloseable {
         try (KafkaConnection connection = SourceClients.connect(link, node, SourceClients.TIMEOUT)) {
             return connection.call(ApiKeys.forId(request.apiKey()), version, request, answer);
         } catch (IOException e) {
-            throw LinkException.unavailable(
+            throw AdminException.unavailable(
                     "node " + node.id() + " of the source does not respond: " + cluster.describe(e));
         }
     }

@@ -1,14 +1,14 @@
 package io.barnabas.net.feature.copy.link.failover;
 
 import io.barnabas.net.Causes;
-import io.barnabas.net.feature.copy.link.message.LinkException;
+import io.barnabas.net.admin.AdminException;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Blocking waits, which fail with a {@link LinkException} that lets the command try again. */
+/** Blocking waits, which fail with a {@link AdminException} that lets the command try again. */
 final class Waits {
 
     private Waits() {}
@@ -18,9 +18,9 @@ final class Waits {
         try {
             return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw LinkException.unavailable("failed while waiting for " + what + ": " + Causes.message(e));
+            throw AdminException.unavailable("failed while waiting for " + what + ": " + Causes.message(e));
         } catch (TimeoutException e) {
-            throw LinkException.unavailable("timed out while waiting for " + what);
+            throw AdminException.unavailable("timed out while waiting for " + what);
         } catch (InterruptedException e) {
             throw stopping();
         }
@@ -34,8 +34,8 @@ final class Waits {
         }
     }
 
-    private static LinkException stopping() {
+    private static AdminException stopping() {
         Thread.currentThread().interrupt();
-        return LinkException.unavailable("the node is stopping");
+        return AdminException.unavailable("the node is stopping");
     }
 }

@@ -18,11 +18,12 @@ import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.recordio.OffsetLimits;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
 import io.barnabas.net.feature.copy.link.message.ReverseMessages.Point;
 import io.barnabas.net.feature.copy.link.message.ReverseMessages.PointQuestion;
@@ -114,16 +115,15 @@ final class NodeSteps implements ReverseSteps {
     @Override
     public TruncationPoint truncationPoint(TopicPartition partition, long offset) throws IOException {
         TopicInfo topic = topic(partition);
-        LinkRequest request = LinkRequest.of(
-                LinkRequest.Action.TRUNCATION_POINT,
-                link.name(),
-                new PointQuestion(topic.id(), partition.partition(), offset));
+        LinkRequest<PointQuestion> request =
+                LinkRequest.of(link.name(), new PointQuestion(topic.id(), partition.partition(), offset));
         try {
-            Point point = LinkCalls.ask(broker, leader(topic, partition.partition()), request, Point.class, TIMEOUT);
+            Point point = LinkCalls.await(broker.peers()
+                    .ask(leader(topic, partition.partition()), AdminApis.LINK_TRUNCATION_POINT, request, TIMEOUT));
             return point.notReady() != null
                     ? new TruncationPoint.NotReady(point.notReady())
                     : new Found(point.generation(), point.endOffset(), point.offset());
-        } catch (LinkException e) {
+        } catch (AdminException e) {
             return new TruncationPoint.NotReady(Causes.message(e));
         }
     }

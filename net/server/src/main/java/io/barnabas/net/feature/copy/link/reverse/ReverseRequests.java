@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.common.config.LostTopic;
@@ -15,7 +16,6 @@ import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.control.LinkControl;
 import io.barnabas.net.feature.copy.link.control.LinkViews;
 import io.barnabas.net.feature.copy.link.control.SourceCheck;
-import io.barnabas.net.feature.copy.link.message.LinkException;
 import io.barnabas.net.feature.copy.link.message.LinkView;
 import io.barnabas.net.feature.copy.link.message.ReverseMessages.Lost;
 import io.barnabas.net.feature.copy.link.message.ReverseMessages.Order;
@@ -43,7 +43,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** Answers the requests of {@code barnabas link reverse}. Its methods block, and fail with a {@link LinkException}. */
+/** Answers the requests of {@code barnabas link reverse}. Its methods block, and fail with a {@link AdminException}. */
 public record ReverseRequests(Broker broker) {
 
     /** Begins a reverse on the old cluster, or rehearses it. */
@@ -53,20 +53,20 @@ public record ReverseRequests(Broker broker) {
             return new Plan(true, List.of(), List.of());
         }
         ReversePlan.linkError(image, order.link()).ifPresent(error -> {
-            throw LinkException.refused(error);
+            throw AdminException.refused(error);
         });
         LinkControl.requireValid(image, order.primary());
         SourceCheck.Checked checked = SourceCheck.check(broker, name, order.primary());
         Link.Definition definition = checked.definition();
         if (!definition.source().clusterId().equals(order.primaryClusterId())) {
-            throw LinkException.refused("the old cluster finds " + definition.source()
+            throw AdminException.refused("the old cluster finds " + definition.source()
                     + ", but the new primary is cluster " + order.primaryClusterId()
                     + "; use --from to specify an address at which the old cluster can reach the new primary");
         }
         try (NewPrimary primary = new NewPrimary(name, definition.source(), ReversePlan.selection(definition))) {
             ReversePlan plan = ReversePlan.of(image, definition, order.link(), primary.topics(), order.overwritten());
             if (!plan.refusals().isEmpty()) {
-                throw LinkException.refused("nothing was changed: " + String.join(". Also, ", plan.refusals()));
+                throw AdminException.refused("nothing was changed: " + String.join(". Also, ", plan.refusals()));
             }
             List<String> notes = Stream.concat(
                             Stream.concat(plan.notes().stream(), Stream.of(HistoryNotes.ACCESS)),
@@ -83,7 +83,7 @@ public record ReverseRequests(Broker broker) {
             LinkCalls.propose(broker, create);
             return new Plan(false, List.of(), notes);
         } catch (IOException e) {
-            throw LinkException.refused(String.valueOf(e.getMessage()));
+            throw AdminException.refused(String.valueOf(e.getMessage()));
         }
     }
 
@@ -107,10 +107,10 @@ public record ReverseRequests(Broker broker) {
                                 .sum());
             case ACTIVE -> verification(link, topics);
             case PAUSED ->
-                throw LinkException.refused("link '" + name
+                throw AdminException.refused("link '" + name
                         + "' is paused on the old cluster; run 'barnabas link resume " + name + "' there");
             case FAILED_OVER ->
-                throw LinkException.refused("link '" + name + "' has since failed over to the old cluster");
+                throw AdminException.refused("link '" + name + "' has since failed over to the old cluster");
         };
     }
 
@@ -121,7 +121,7 @@ public record ReverseRequests(Broker broker) {
         for (LinkStatus.Problem problem : status.problems()) {
             String text = (LinkWords.text(problem) + " " + problem.advice()).strip();
             if (problem.kind() == LinkProblem.Kind.DIVERGED) {
-                throw LinkException.refused("the old cluster cannot mirror the new primary. " + text);
+                throw AdminException.refused("the old cluster cannot mirror the new primary. " + text);
             }
             if (!problem.kind().isNote()) {
                 problems.add(text);

@@ -2,23 +2,25 @@ package io.barnabas.net.feature.copy.link.status;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.admin.field.LinkTags;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.admin.AdminApi;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.AdminException;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.MetadataBarrier;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -27,29 +29,28 @@ import org.apache.kafka.common.utils.Utils;
  */
 public final class IntactTopics {
 
-    private static final short VERSION = 12;
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private IntactTopics() {}
 
-    public static boolean isAskedFor(MetadataRequestData request) {
-        return !request.unknownTaggedFields().isEmpty()
-                && new TaggedFields(request.unknownTaggedFields())
-                        .text(LinkTags.METADATA_INTACT)
-                        .isPresent();
-    }
-
-    /** Adds the answer for the topics that a response describes. */
-    public static MetadataResponseData addTo(MetadataResponseData response, MetadataImage image) {
-        String intact = response.topics().stream()
-                .filter(topic -> topic.errorCode() == Errors.NONE.code())
-                .flatMap(topic -> image.topic(topic.name()).stream())
-                .filter(topic -> topic.partitions().stream()
-                        .allMatch(partition -> partition.recovery().isEmpty()))
-                .map(topic -> topic.name())
-                .collect(Collectors.joining("\n"));
-        new TaggedFields(response.unknownTaggedFields()).add(LinkTags.METADATA_INTACT, intact);
-        return response;
+    /** Returns those of this cluster's topics that were never recovered, after this node has caught up with the metadata. */
+    public static CompletableFuture<Set<String>> answer(Broker broker, MetadataBarrier barrier, List<String> topics) {
+        return barrier.pass()
+                .handleAsync(
+                        (_, failure) -> {
+                            if (failure != null) {
+                                throw AdminException.unavailable("the metadata quorum does not respond");
+                            }
+                            MetadataImage image = broker.quorum().image();
+                            return topics.stream()
+                                    .flatMap(name -> image.topic(name).stream())
+                                    .filter(topic -> topic.partitions().stream()
+                                            .allMatch(partition ->
+                                                    partition.recovery().isEmpty()))
+                                    .map(TopicInfo::name)
+                                    .collect(Collectors.toSet());
+                        },
+                        Thread::startVirtualThread);
     }
 
     /** Returns those of the topics that the source calls intact; none if it does not answer. Never fails. */
@@ -64,19 +65,18 @@ public final class IntactTopics {
     }
 
     private static Set<String> ask(String address, Collection<String> topics, Link link) {
-        MetadataRequestData request = new MetadataRequestData().setAllowAutoTopicCreation(false);
-        topics.forEach(name -> request.topics().add(new MetadataRequestData.MetadataRequestTopic().setName(name)));
-        new TaggedFields(request.unknownTaggedFields()).add(LinkTags.METADATA_INTACT, "");
+        AdminApi<List<String>, Set<String>> api = AdminApis.INTACT_TOPICS;
         Node node = new Node(-1, Utils.getHost(address), Utils.getPort(address));
         try (KafkaConnection connection = SourceClients.connect(link, node, TIMEOUT)) {
-            MetadataResponseData response =
-                    connection.call(ApiKeys.METADATA, VERSION, request, MetadataResponseData.class);
-            return new TaggedFields(response.unknownTaggedFields())
-                    .text(LinkTags.METADATA_INTACT)
-                    .filter(_ -> link.source().clusterId().equals(response.clusterId()))
-                    .orElseThrow(() -> new IOException(address + " does not say which topics were recovered"))
-                    .lines()
-                    .collect(Collectors.toSet());
+            MetadataResponseData response = connection.call(
+                    api.carrier().key(),
+                    api.carrier().version(),
+                    api.request(List.copyOf(topics)),
+                    MetadataResponseData.class);
+            if (!link.source().clusterId().equals(response.clusterId())) {
+                throw new IOException(address + " belongs to another cluster");
+            }
+            return api.answerIn(response);
         } catch (IOException e) {
             throw new CompletionException(e);
         }

@@ -3,6 +3,7 @@ package io.barnabas.net.feature.copy.link.status;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.LinkKeys;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
@@ -90,10 +91,9 @@ public final class LinkSurvey {
 
     private CompletableFuture<Optional<NodeLinkReport>> ask(NodeInfo node, Link link) {
         return broker.peers()
-                .ask(node, NodeLinkReports.VERSION, NodeLinkReports.request(link), TIMEOUT)
+                .ask(node, AdminApis.NODE_LINK_REPORT, link.id(), TIMEOUT)
                 // This node's own answer has no timeout.
                 .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .thenApplyAsync(NodeLinkReports::in, Thread::startVirtualThread)
                 .exceptionally(error -> {
                     LOG.debug("node {} did not report the status of link {}", node.id(), link.name(), error);
                     return Optional.empty();

@@ -1,19 +1,15 @@
 package io.barnabas.net.feature.copy.link.status;
 
-import io.barnabas.metadata.rules.image.DeletionHold;
 import io.barnabas.metadata.rules.image.Link;
-import io.barnabas.metadata.rules.image.MetadataImage;
-import io.barnabas.net.admin.field.LinkTags;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
 import java.io.IOException;
 import java.time.Duration;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 
@@ -28,39 +24,20 @@ public final class UnconfirmedSource {
 
     private UnconfirmedSource() {}
 
-    public static boolean isAskedFor(MetadataRequestData request) {
-        return hasTag(request);
-    }
-
-    /** Adds the answer to a response. */
-    public static MetadataResponseData addTo(MetadataResponseData response, MetadataImage image) {
-        if (DeletionHold.coversCluster(image)) {
-            new TaggedFields(response.unknownTaggedFields()).add(LinkTags.METADATA_UNCONFIRMED, "");
-        }
-        return response;
-    }
-
     /** Asks a node of the source. Apache Kafka and earlier releases count as confirmed. */
     public static boolean ask(Link link, Node node) throws IOException {
         try (KafkaConnection connection = SourceClients.connect(link, node, TIMEOUT)) {
             connection.send(new AbstractRequest.Builder<MetadataRequest>(ApiKeys.METADATA) {
                 @Override
                 public MetadataRequest build(short version) {
-                    MetadataRequestData request = new MetadataRequestData();
-                    if (version >= FIRST_VERSION_WITH_TAGS) {
-                        new TaggedFields(request.unknownTaggedFields()).add(LinkTags.METADATA_UNCONFIRMED, "");
-                    }
+                    MetadataRequestData request = version >= FIRST_VERSION_WITH_TAGS
+                            ? (MetadataRequestData) AdminApis.UNCONFIRMED_RECOVERY.request(Nothing.INSTANCE)
+                            : new MetadataRequestData();
                     return new MetadataRequest(request, version);
                 }
             });
-            return hasTag(connection.receive().responseBody().data());
+            return AdminApis.UNCONFIRMED_RECOVERY.answerIn(
+                    connection.receive().responseBody().data());
         }
-    }
-
-    private static boolean hasTag(ApiMessage message) {
-        return !message.unknownTaggedFields().isEmpty()
-                && new TaggedFields(message.unknownTaggedFields())
-                        .text(LinkTags.METADATA_UNCONFIRMED)
-                        .isPresent();
     }
 }

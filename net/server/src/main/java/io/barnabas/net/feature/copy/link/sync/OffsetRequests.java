@@ -2,8 +2,7 @@ package io.barnabas.net.feature.copy.link.sync;
 
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.admin.field.LinkTags;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.feature.copy.compare.rules.Item;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Position;
@@ -47,10 +46,9 @@ record OffsetRequests(Standby standby, Map<String, TopicInfo> mirrors) {
                         .setCommittedMetadata(position.metadata())));
         OffsetCommitRequestData request =
                 new OffsetCommitRequestData().setGroupId(group.name()).setTopics(List.copyOf(topics.values()));
-        TaggedFields tags = new TaggedFields(request.unknownTaggedFields());
-        tags.add(LinkTags.COMMIT_LINK_ID, standby.ref().id().toString());
+        Tags.COMMIT_LINK_ID.put(request, standby.ref().id().toString());
         if (group.kind() == Item.Kind.SHARE_GROUP) {
-            tags.add(LinkTags.COMMIT_IS_SHARE, "true");
+            Tags.COMMIT_IS_SHARE.put(request, "true");
         }
         return ask(standby.image().coordinator(group.name()).nodeId(), COMMIT_VERSION, request)
                 .thenApply(answer -> answer.map(OffsetRequests::firstError).orElse(Errors.COORDINATOR_NOT_AVAILABLE));

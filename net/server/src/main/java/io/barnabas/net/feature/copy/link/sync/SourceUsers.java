@@ -1,8 +1,7 @@
 package io.barnabas.net.feature.copy.link.sync;
 
 import io.barnabas.net.Causes;
-import io.barnabas.net.admin.field.LinkTags;
-import io.barnabas.net.admin.field.TaggedFields;
+import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.BroughtItems;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
 import io.barnabas.net.feature.copy.compare.ClusterException;
@@ -49,7 +48,7 @@ final class SourceUsers implements AutoCloseable {
 
     Answer read(Round round, String standbyId) {
         DescribeUserScramCredentialsRequestData request = new DescribeUserScramCredentialsRequestData();
-        new TaggedFields(request.unknownTaggedFields()).add(LinkTags.USERS_STANDBY_ID, standbyId);
+        Tags.USERS_STANDBY_ID.put(request, standbyId);
         for (boolean isNew = connection == null; true; isNew = true) {
             try {
                 if (connection == null) {
@@ -82,8 +81,8 @@ final class SourceUsers implements AutoCloseable {
             Map<String, String> byMechanism = new HashMap<>();
             for (var info : user.credentialInfos()) {
                 ScramMechanism mechanism = ScramMechanism.fromType(info.mechanism());
-                new TaggedFields(info.unknownTaggedFields())
-                        .text(LinkTags.USERS_CREDENTIAL)
+                Tags.USERS_CREDENTIAL
+                        .text(info)
                         .filter(stored -> mechanism != ScramMechanism.UNKNOWN && isCredential(stored))
                         .ifPresent(stored -> byMechanism.put(mechanism.mechanismName(), stored));
             }
@@ -93,7 +92,7 @@ final class SourceUsers implements AutoCloseable {
                 credentials.put(user.user(), byMechanism);
             }
         }
-        Optional<String> brought = new TaggedFields(response.unknownTaggedFields()).text(LinkTags.USERS_BROUGHT_ITEMS);
+        Optional<String> brought = Tags.USERS_BROUGHT_ITEMS.text(response);
         return new Answer(
                 Errors.NONE,
                 credentials,

@@ -1,5 +1,7 @@
 package io.barnabas.net.feature.copy.link.failover.rules;
 
+import java.util.List;
+
 /**
  * A partition of a link, as its leader in this cluster reports it.
  *
@@ -9,4 +11,11 @@ package io.barnabas.net.feature.copy.link.failover.rules;
  * @param canCommit whether the leader reaches as many replicas as a commit needs
  */
 public record LedMirror(
-        String topic, int partition, int leaderEpoch, long start, long end, boolean isOpen, boolean canCommit) {}
+        String topic, int partition, int leaderEpoch, long start, long end, boolean isOpen, boolean canCommit) {
+
+    /** @param index the metadata that the node must have applied before it answers */
+    public record Question(long index) {}
+
+    /** The partitions that one node leads. */
+    public record Answer(List<LedMirror> partitions) {}
+}

@@ -1,0 +1,247 @@
+package io.barnabas.net.admin;
+
+import static io.barnabas.net.admin.AdminApi.Permission.ALTER_CLUSTER;
+import static io.barnabas.net.admin.AdminApi.Permission.DESCRIBE_CLUSTER;
+import static io.barnabas.net.admin.AdminApi.Permission.PER_TOPIC;
+import static io.barnabas.net.admin.AdminApi.Routing.ANY_NODE;
+import static io.barnabas.net.admin.AdminApi.Routing.CHOSEN_NODE;
+import static io.barnabas.net.admin.AdminApi.Routing.QUORUM_LEADER;
+import static org.apache.kafka.common.protocol.ApiKeys.ALTER_PARTITION_REASSIGNMENTS;
+import static org.apache.kafka.common.protocol.ApiKeys.DESCRIBE_LOG_DIRS;
+import static org.apache.kafka.common.protocol.ApiKeys.DESCRIBE_PRODUCERS;
+import static org.apache.kafka.common.protocol.ApiKeys.LIST_PARTITION_REASSIGNMENTS;
+import static org.apache.kafka.common.protocol.ApiKeys.METADATA;
+
+import io.barnabas.net.admin.AdminApi.Permission;
+import io.barnabas.net.admin.AdminApi.Routing;
+import io.barnabas.net.admin.field.Tag;
+import io.barnabas.net.admin.message.Nothing;
+import io.barnabas.net.admin.message.ScheduleMessages;
+import io.barnabas.net.admin.message.SetAsideMessages.Batches;
+import io.barnabas.net.admin.message.SetAsideMessages.Contents;
+import io.barnabas.net.admin.message.SetAsideMessages.Listing;
+import io.barnabas.net.admin.message.SetAsideMessages.Query;
+import io.barnabas.net.broker.health.rules.Verdict;
+import io.barnabas.net.feature.balance.rules.BalanceReport;
+import io.barnabas.net.feature.balance.rules.BalanceRequest;
+import io.barnabas.net.feature.balance.rules.NodeLoad;
+import io.barnabas.net.feature.copy.link.failover.rules.DrainOrder;
+import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
+import io.barnabas.net.feature.copy.link.failover.rules.FailoverOrder;
+import io.barnabas.net.feature.copy.link.failover.rules.FailoverReport;
+import io.barnabas.net.feature.copy.link.failover.rules.LedMirror;
+import io.barnabas.net.feature.copy.link.message.LinkChange;
+import io.barnabas.net.feature.copy.link.message.LinkRequest;
+import io.barnabas.net.feature.copy.link.message.LinkSpec;
+import io.barnabas.net.feature.copy.link.message.LinkView;
+import io.barnabas.net.feature.copy.link.message.ReverseMessages;
+import io.barnabas.net.feature.copy.link.message.SourceProbe;
+import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
+import io.barnabas.net.feature.copy.link.status.rules.NodeLinkReport;
+import io.barnabas.net.feature.find.rules.FindQuestion;
+import io.barnabas.net.feature.find.rules.Findings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * The table of the admin requests: those that Kafka does not have. A row gives the carrier with its tag, the permission, the
+ * routing and the types. Every request may be repeated.
+ *
+ * <p>To add a request, add a row with a {@link JsonEnvelope} and an unused tag, and register its handler. The components of its
+ * records are the names on the wire; {@code GoldenAdminTest} keeps them from changing.
+ */
+public final class AdminApis {
+
+    private static final List<AdminApi<?, ?>> ALL = new ArrayList<>();
+
+    private static final Carrier BALANCE_QUERIES = carrier(LIST_PARTITION_REASSIGNMENTS, 0, 10_000, "the balancer");
+    private static final Carrier BALANCE_ORDERS = carrier(ALTER_PARTITION_REASSIGNMENTS, 0, 10_000, "the balancer");
+    private static final Carrier LINK_QUERIES = carrier(LIST_PARTITION_REASSIGNMENTS, 0, 10_001, "links");
+    private static final Carrier LINK_ORDERS = carrier(ALTER_PARTITION_REASSIGNMENTS, 0, 10_001, "links");
+    private static final Carrier SET_ASIDE = carrier(DESCRIBE_LOG_DIRS, 4, 10_110, "set-aside logs");
+
+    // Health and set-aside logs
+
+    public static final AdminApi<Nothing, Verdict> HEALTH = row(
+            "health",
+            carrier(ApiKeys.DESCRIBE_CLUSTER, 0, 10_000, "health verdicts"),
+            PER_TOPIC,
+            ANY_NODE,
+            new ReportEnvelopes.Health());
+
+    public static final AdminApi<Query, Listing> SET_ASIDE_LIST =
+            setAside(DESCRIBE_CLUSTER, new SetAsideEnvelope<>("list", Listing.class));
+
+    /** Also needs the permission to read the log's topic, like {@link #SET_ASIDE_READ}. */
+    public static final AdminApi<Query, Contents> SET_ASIDE_DESCRIBE =
+            setAside(DESCRIBE_CLUSTER, new SetAsideEnvelope<>("describe", Contents.class));
+
+    public static final AdminApi<Query, Batches> SET_ASIDE_READ =
+            setAside(DESCRIBE_CLUSTER, new SetAsideEnvelope.Read());
+
+    /** Returns the number of ids in the request. */
+    public static final AdminApi<Query, Integer> SET_ASIDE_DELETE =
+            setAside(ALTER_CLUSTER, new SetAsideEnvelope<>("delete", Integer.class));
+
+    // Balancing
+
+    public static final AdminApi<BalanceRequest, BalanceReport> BALANCE_QUERY =
+            row("balance query", BALANCE_QUERIES, DESCRIBE_CLUSTER, QUORUM_LEADER, new BalanceEnvelope(false));
+
+    public static final AdminApi<BalanceRequest, BalanceReport> BALANCE_ORDER =
+            row("balance order", BALANCE_ORDERS, ALTER_CLUSTER, QUORUM_LEADER, new BalanceEnvelope(true));
+
+    public static final AdminApi<Nothing, NodeLoad> NODE_LOAD = row(
+            "node load",
+            carrier(DESCRIBE_LOG_DIRS, 2, 10_070, "the balancer"),
+            DESCRIBE_CLUSTER,
+            CHOSEN_NODE,
+            new ReportEnvelopes.Load());
+
+    // Key search and delayed delivery
+
+    public static final AdminApi<FindQuestion, Findings> FIND =
+            row("find", carrier(DESCRIBE_PRODUCERS, 0, 10_002, "key search"), PER_TOPIC, ANY_NODE, new FindEnvelope());
+
+    /** For the leader of the schedule topic. */
+    public static final AdminApi<ScheduleMessages.Request, ScheduleMessages.Page> WAITING_RECORDS = row(
+            "waiting records",
+            carrier(DESCRIBE_PRODUCERS, 0, 10_003, "delayed delivery"),
+            PER_TOPIC,
+            CHOSEN_NODE,
+            new ScheduleEnvelope());
+
+    // Links
+
+    /** Lists the links without their mirror topics. */
+    public static final AdminApi<LinkRequest<Nothing>, LinkView.All> LINK_LIST =
+            link("list", DESCRIBE_CLUSTER, ANY_NODE, Nothing.class, LinkView.All.class);
+
+    public static final AdminApi<LinkRequest<Nothing>, LinkView> LINK_DESCRIBE =
+            link("describe", DESCRIBE_CLUSTER, ANY_NODE, Nothing.class, LinkView.class);
+
+    public static final AdminApi<LinkRequest<LinkStatus.Query>, LinkStatus.All> LINK_STATUS =
+            link("status", DESCRIBE_CLUSTER, ANY_NODE, LinkStatus.Query.class, LinkStatus.All.class);
+
+    public static final AdminApi<LinkRequest<LinkSpec>, LinkChange> LINK_CREATE =
+            link("create", ALTER_CLUSTER, QUORUM_LEADER, LinkSpec.class, LinkChange.class);
+
+    public static final AdminApi<LinkRequest<LinkSpec>, LinkChange> LINK_UPDATE =
+            link("update", ALTER_CLUSTER, QUORUM_LEADER, LinkSpec.class, LinkChange.class);
+
+    public static final AdminApi<LinkRequest<Nothing>, LinkView> LINK_PAUSE =
+            link("pause", ALTER_CLUSTER, QUORUM_LEADER, Nothing.class, LinkView.class);
+
+    public static final AdminApi<LinkRequest<Nothing>, LinkView> LINK_RESUME =
+            link("resume", ALTER_CLUSTER, QUORUM_LEADER, Nothing.class, LinkView.class);
+
+    public static final AdminApi<LinkRequest<Nothing>, LinkView> LINK_CLEAR_GAPS =
+            link("clear_gaps", ALTER_CLUSTER, QUORUM_LEADER, Nothing.class, LinkView.class);
+
+    /** The body is the link's id. Returns the remaining links. */
+    public static final AdminApi<LinkRequest<UUID>, LinkView.All> LINK_DELETE =
+            link("delete", ALTER_CLUSTER, QUORUM_LEADER, UUID.class, LinkView.All.class);
+
+    /** Asks another node whether it reaches the source. */
+    public static final AdminApi<LinkRequest<LinkSpec>, SourceProbe> LINK_PROBE =
+            link("probe", ALTER_CLUSTER, CHOSEN_NODE, LinkSpec.class, SourceProbe.class);
+
+    public static final AdminApi<LinkRequest<FailoverOrder>, FailoverReport> LINK_FAIL_OVER =
+            link("fail_over", ALTER_CLUSTER, QUORUM_LEADER, FailoverOrder.class, FailoverReport.class);
+
+    public static final AdminApi<LinkRequest<DrainOrder>, DrainProgress> LINK_DRAIN =
+            link("drain", ALTER_CLUSTER, QUORUM_LEADER, DrainOrder.class, DrainProgress.class);
+
+    /** The body is the id of a {@link DrainOrder}. */
+    public static final AdminApi<LinkRequest<UUID>, DrainProgress.Lookup> LINK_DRAIN_PROGRESS =
+            link("drain_progress", DESCRIBE_CLUSTER, QUORUM_LEADER, UUID.class, DrainProgress.Lookup.class);
+
+    /** The node that fails over asks the others where their partitions end. */
+    public static final AdminApi<LinkRequest<LedMirror.Question>, LedMirror.Answer> LINK_MIRROR_LEADERS =
+            link("mirror_leaders", DESCRIBE_CLUSTER, CHOSEN_NODE, LedMirror.Question.class, LedMirror.Answer.class);
+
+    /** For the old cluster. */
+    public static final AdminApi<LinkRequest<ReverseMessages.Order>, ReverseMessages.Plan> LINK_REVERSE =
+            link("reverse", ALTER_CLUSTER, QUORUM_LEADER, ReverseMessages.Order.class, ReverseMessages.Plan.class);
+
+    /** For the old cluster. */
+    public static final AdminApi<LinkRequest<Nothing>, ReverseMessages.Progress> LINK_REVERSE_PROGRESS =
+            link("reverse_progress", DESCRIBE_CLUSTER, QUORUM_LEADER, Nothing.class, ReverseMessages.Progress.class);
+
+    /** The node that reverses a link asks a partition's leader. */
+    public static final AdminApi<LinkRequest<ReverseMessages.PointQuestion>, ReverseMessages.Point>
+            LINK_TRUNCATION_POINT = link(
+                    "truncation_point",
+                    ALTER_CLUSTER,
+                    CHOSEN_NODE,
+                    ReverseMessages.PointQuestion.class,
+                    ReverseMessages.Point.class);
+
+    /** For the new primary, after a reverse. The body is the link's id. */
+    public static final AdminApi<LinkRequest<UUID>, LinkView.All> LINK_FORGET_FORK_OFFSETS =
+            link("forget_fork_offsets", ALTER_CLUSTER, QUORUM_LEADER, UUID.class, LinkView.All.class);
+
+    /** Begins a new history, as a failover does, before a whole cluster is restored. */
+    public static final AdminApi<LinkRequest<Nothing>, LinkView.All> LINK_BEGIN_RESTORE =
+            link("begin_restore", ALTER_CLUSTER, QUORUM_LEADER, Nothing.class, LinkView.All.class);
+
+    /** Asks a node about its part of the link with an id. */
+    public static final AdminApi<UUID, Optional<NodeLinkReport>> NODE_LINK_REPORT = row(
+            "node link report",
+            carrier(DESCRIBE_LOG_DIRS, 2, 10_080, "links"),
+            DESCRIBE_CLUSTER,
+            CHOSEN_NODE,
+            new ReportEnvelopes.Link());
+
+    /** Asks a link's source which of some topics were never recovered. */
+    public static final AdminApi<List<String>, Set<String>> INTACT_TOPICS = row(
+            "intact topics",
+            carrier(METADATA, 12, 10_000, "the question for intact topics"),
+            PER_TOPIC,
+            ANY_NODE,
+            new ReportEnvelopes.IntactTopics());
+
+    /** Asks a link's source whether its settings await confirmation after a recovery of the quorum. */
+    public static final AdminApi<Nothing, Boolean> UNCONFIRMED_RECOVERY = row(
+            "unconfirmed recovery",
+            carrier(METADATA, 12, 10_001, "links"),
+            PER_TOPIC,
+            ANY_NODE,
+            new ReportEnvelopes.Flag());
+
+    private AdminApis() {}
+
+    public static List<AdminApi<?, ?>> all() {
+        return List.copyOf(ALL);
+    }
+
+    /** Returns the row for a request to the balancer. */
+    public static AdminApi<BalanceRequest, BalanceReport> balance(BalanceRequest request) {
+        return request.action().isOrder() ? BALANCE_ORDER : BALANCE_QUERY;
+    }
+
+    private static Carrier carrier(ApiKeys key, int version, int tag, String feature) {
+        return new Carrier(key, (short) version, new Tag<>(tag), feature);
+    }
+
+    private static <Q, A> AdminApi<Q, A> row(
+            String name, Carrier carrier, Permission permission, Routing routing, Envelope<Q, A> envelope) {
+        AdminApi<Q, A> api = new AdminApi<>(name, carrier, permission, routing, envelope);
+        ALL.add(api);
+        return api;
+    }
+
+    private static <A> AdminApi<Query, A> setAside(Permission permission, Envelope<Query, A> envelope) {
+        return row("set-aside " + envelope.action(), SET_ASIDE, permission, CHOSEN_NODE, envelope);
+    }
+
+    private static <B, A> AdminApi<LinkRequest<B>, A> link(
+            String action, Permission permission, Routing routing, Class<B> body, Class<A> answer) {
+        Carrier carrier = permission == ALTER_CLUSTER ? LINK_ORDERS : LINK_QUERIES;
+        return row("link " + action, carrier, permission, routing, new LinkEnvelope<>(action, body, answer));
+    }
+}

@@ -1,0 +1,5 @@
+/** The admin protocol: the requests that Kafka does not have. Start at {@link io.barnabas.net.admin.AdminApis}. */
+@NullMarked
+package io.barnabas.net.admin;
+
+import org.jspecify.annotations.NullMarked;
