@@ -6,7 +6,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.net.common.kafkaclient.KafkaConnection;
-import io.barnabas.net.feature.share.ShareStates;
+import io.barnabas.net.feature.share.partition.ShareStates;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import java.io.IOException;
 import java.time.Duration;

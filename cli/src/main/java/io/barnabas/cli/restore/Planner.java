@@ -4,6 +4,7 @@ import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.restore.rules.InheritedSettings;
 import io.barnabas.net.broker.objectstore.StorageUrl;
 import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.RestoreMark;
 import io.barnabas.net.common.config.ScheduleNames;
 import io.barnabas.net.common.config.TopicConfigs;
@@ -216,8 +217,8 @@ final class Planner {
                 .map(target -> isNamed ? target : ScheduleNames.nameFor(target))
                 .orElse(entry.name());
         Map<String, String> settings = new TreeMap<>(entry.settings());
-        if (!settings.getOrDefault(Copies.FOLLOWS, "").isEmpty()
-                && RestoreMark.parse(settings.get(Copies.FOLLOWS)).isEmpty()) {
+        Follows follows = Follows.of(settings);
+        if (follows.isSet() && !(follows instanceof RestoreMark)) {
             notes.add("topics that mirrored another cluster are restored as ordinary, writable topics,"
                     + " because a backup does not include links");
         }

@@ -6,6 +6,7 @@ import io.barnabas.cli.shared.Counts;
 import io.barnabas.cli.shared.Pause;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.RestoreMark;
 import io.barnabas.net.common.config.TopicConfigs;
 import java.util.ArrayList;
@@ -62,7 +63,8 @@ final class RestoredTopics {
         if (request.isWholeCluster()) {
             Set<String> planned = Set.copyOf(names(all));
             target.settingsOf(name -> !planned.contains(name))
-                    .forEach((name, settings) -> RestoreMark.parse(settings.get(Copies.FOLLOWS))
+                    .forEach((name, settings) -> Follows.of(settings)
+                            .restore()
                             .ifPresent(mark -> notes.failed("topic '" + name + "' remains unfinished: a restore with "
                                     + mark.options() + " started it, and this backup does not contain it")));
         }
@@ -81,7 +83,7 @@ final class RestoredTopics {
             Map<String, String> settings = present.get(topic.name());
             String follows = settings == null ? "" : settings.getOrDefault(Copies.FOLLOWS, "");
             OffsetAndMetadata kept = opened.get(new TopicPartition(topic.name(), 0));
-            Optional<RestoreMark> mark = RestoreMark.parse(follows);
+            Optional<RestoreMark> mark = Follows.parse(follows).restore();
             if (settings == null || mark.equals(Optional.of(topic.mark()))) {
                 unfinished.add(topic);
             } else if (mark.isPresent()) {

@@ -1,10 +1,10 @@
 package io.barnabas.cli.restore;
 
-import io.barnabas.cli.follow.Copies;
 import io.barnabas.cli.restore.rules.ClusterChoice;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.objectstore.StorageUrl;
+import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.RestoreMark;
 import io.barnabas.net.feature.backup.read.BackupStore;
 import io.barnabas.net.feature.backup.read.StoredCluster;
@@ -64,7 +64,7 @@ final class SourceCluster {
         Set<String> resumed = target.stream()
                 .flatMap(cluster ->
                         cluster.settingsOf(name -> names.isEmpty() || names.contains(name)).values().stream())
-                .flatMap(settings -> RestoreMark.parse(settings.get(Copies.FOLLOWS)).stream())
+                .flatMap(settings -> Follows.of(settings).restore().stream())
                 .map(RestoreMark::storageId)
                 .collect(Collectors.toSet());
         long untilMs = request.untilMs().orElse(Long.MAX_VALUE);

@@ -241,7 +241,10 @@ class StandbyTest {
         STANDBY.write(diverged, 100, 105);
         setFollows(STANDBY, diverged, clusterId(SOURCE));
         // An earlier link was drained, and its topic was then deleted on the standby.
-        setFollows(SOURCE, closed, DrainMark.of(clusterId(STANDBY), UUID.randomUUID()));
+        setFollows(
+                SOURCE,
+                closed,
+                new DrainMark(clusterId(STANDBY), UUID.randomUUID().toString()).toString());
         SynchronizationSteps.commit(SOURCE, "history", Map.of(diverged, 3L, closed, 7L));
 
         STANDBY.succeed("link create history --from " + SOURCE.bootstrap() + " --topic ^history-");

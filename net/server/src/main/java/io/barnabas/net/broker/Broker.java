@@ -6,23 +6,16 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.image.NodeInfo;
-import io.barnabas.net.admin.report.DeadLetterCondition;
-import io.barnabas.net.admin.report.ScheduleCondition;
-import io.barnabas.net.admin.report.StorageCondition;
 import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.offsets.OffsetsView;
 import io.barnabas.net.common.config.NodeSettings;
-import io.barnabas.net.feature.copy.link.report.LinkReporters;
-import io.barnabas.net.feature.telemetry.ClientReports;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
-/** The parts of this node that request handlers use. */
+/**
+ * The parts of this node that every handler and feature may use. A part that only some need is passed to their constructors.
+ */
 public interface Broker {
 
     /** This node's {@code node.id}. */
@@ -53,9 +46,6 @@ public interface Broker {
     /** Counters of the records that clients write to and read from this node. */
     TopicTraffic traffic();
 
-    /** The metrics that clients report about themselves. */
-    ClientReports reports();
-
     /** The memory for the records that this node reads and writes itself. */
     RecordMemory recordMemory();
 
@@ -82,32 +72,9 @@ public interface Broker {
         return NetworkState.UNKNOWN;
     }
 
-    /** Returns why a listener's TLS could not run with these settings of the node; empty when it could. Reads files. */
-    Optional<String> tlsError(String listener, Map<String, String> settings);
-
-    /** This node's use of the remote storage; empty when the cluster has no {@code storage.url}. */
-    default Optional<StorageCondition> storage() {
-        return Optional.empty();
-    }
-
     /** The view that serves {@code __consumer_offsets}; empty for a broker without a group store. */
     default Optional<OffsetsView> offsetsView() {
         return Optional.empty();
-    }
-
-    /** The services of this node that report on links; none for a broker that runs no links. */
-    default LinkReporters linkReporters() {
-        return new LinkReporters();
-    }
-
-    /** The conditions of the schedule topics that this node leads, by name. Their schedulers keep the map current. */
-    default Map<String, ScheduleCondition> schedules() {
-        return new HashMap<>();
-    }
-
-    /** The dead letters that cannot be written, of the partitions that this node leads. Those keep the set current. */
-    default Set<DeadLetterCondition> deadLetters() {
-        return new HashSet<>();
     }
 
     /** The time on which the nodes agree. */

@@ -7,6 +7,7 @@ import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.group.GroupCoordinatorConfig;
 import io.barnabas.metadata.group.NodeGroupCoordinator;
 import io.barnabas.metadata.rules.group.GroupSettings;
+import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.PeerRpc;
 import io.barnabas.net.broker.TopicTraffic;
@@ -16,8 +17,7 @@ import io.barnabas.net.broker.connection.KafkaListener;
 import io.barnabas.net.broker.connection.KafkaListenerConfig;
 import io.barnabas.net.broker.connection.ListenerSecurity;
 import io.barnabas.net.broker.connection.PeerRequests;
-import io.barnabas.net.broker.http.Router;
-import io.barnabas.net.broker.metrics.NodeMetrics;
+import io.barnabas.net.broker.connection.RequestLatencies;
 import io.barnabas.net.broker.offsets.OffsetsView;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.Mechanisms;
@@ -26,11 +26,7 @@ import io.barnabas.net.broker.transaction.CoordinatorClient;
 import io.barnabas.net.broker.transaction.LedPartitions;
 import io.barnabas.net.broker.transaction.MarkerWriter;
 import io.barnabas.net.common.config.GroupConfigs;
-import io.barnabas.net.feature.balance.Balancer;
-import io.barnabas.net.feature.copy.link.report.LinkReporters;
-import io.barnabas.net.feature.schema.SchemaRegistry;
-import io.barnabas.net.feature.telemetry.ClientReports;
-import io.barnabas.net.feature.tier.StorageConditions;
+import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.node.data.FileNeeds;
 import io.barnabas.net.node.settings.GroupSettingsReader;
 import io.barnabas.net.node.settings.NodeConfig;
@@ -43,13 +39,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
 
 /**
@@ -63,6 +56,7 @@ final class ClientParts {
     private final StopSteps stopSteps;
     private final ClusterParts cluster;
     private final Certificates certificates = new Certificates();
+    private final Map<String, IntSupplier> connections = new ConcurrentSkipListMap<>();
 
     ClientParts(NodeContext context, ClusterParts cluster) {
         this.context = context;
@@ -130,7 +124,6 @@ final class ClientParts {
             PartitionHost host,
             PeerRpc nodes,
             CompletableFuture<PeerRequests.Answers> clients,
-            EncryptedListeners encrypted,
             StateBudget budget)
             throws NodeStartException {
         OffsetsView offsets = new OffsetsView(
@@ -148,30 +141,51 @@ final class ClientParts {
                 coordinators::ask,
                 new PeerRequests(config.nodeId(), nodes, clients),
                 new TopicTraffic(),
-                new ClientReports(),
-                new LinkReporters(),
-                new ConcurrentHashMap<>(),
-                ConcurrentHashMap.newKeySet(),
                 context.clock(),
                 context.memory().records(),
                 host,
-                new StorageConditions(quorum, context.storage(), host),
                 cluster::isCutOff,
                 cluster::network,
-                encrypted,
                 budget,
                 config.broker());
+    }
+
+    /** Returns what the listeners and the features need beside the broker. Their users are the same. */
+    NodeServices.Options options(NodeBroker broker, EncryptedListeners encrypted, SettingsWatch settings)
+            throws NodeStartException {
+        MetadataQuorum quorum = broker.quorum();
+        boolean hasLogins = config.listeners().stream().anyMatch(ProtectedListener::hasLogins);
+        return new NodeServices.Options(
+                new AccessControl(
+                        config.clients().access(),
+                        () -> quorum.image().security().rules(),
+                        topic -> LostTopic.originalOf(quorum.image(), topic),
+                        topic -> ScheduleTopics.targetOrSelf(quorum.image(), topic)),
+                ClientSecurity.quotas(config, quorum, settings),
+                hasLogins
+                        ? Optional.of(new Mechanisms(
+                                Mechanisms.Settings.PASSWORDS,
+                                () -> quorum.image().security().users(),
+                                broker.clock()::loginMs))
+                        : Optional.empty(),
+                encrypted::validationError,
+                context.storage(),
+                config.metadataDir().resolve("schedules"),
+                new NodeServices.Monitoring(
+                        connections,
+                        certificates,
+                        new RequestLatencies(),
+                        config.http().byPartition()));
     }
 
     /** Creates the Kafka listeners, without binding their ports yet. */
     List<KafkaListener> listeners(
             ReplicaLinks links,
             NodeBroker broker,
-            BiFunction<Executor, ClientQuotas, ApiTable> table,
-            AccessControl access,
+            NodeServices services,
             CompletableFuture<PeerRequests.Answers> peers,
             FileNeeds files,
-            SettingsWatch settings)
+            EncryptedListeners encrypted)
             throws IOException, NodeStartException {
         ConnectionLimit limit = new ConnectionLimit(
                 "max.connections",
@@ -180,14 +194,15 @@ final class ClientParts {
         KafkaEventLoops loops = new KafkaEventLoops(
                 links.eventLoops().stream().limit(config.sockets().threads()).toList());
         stopSteps.add("the event loops", loops::close);
-        ClientQuotas quotas = ClientSecurity.quotas(config, broker.quorum(), settings);
-        ApiTable apis = table.apply(loops.logins(), quotas);
+        AccessControl access = services.options().access();
+        ClientQuotas quotas = services.options().quotas();
+        ApiTable apis = services.apis(loops.logins());
         peers.complete(new PeerRequests.Answers(apis, loops, context.memory().clients(), access, quotas));
         Mechanisms mechanisms = ClientSecurity.mechanisms(config, broker.quorum(), broker.clock()::loginMs);
         List<KafkaListener> listeners = new ArrayList<>();
         for (ProtectedListener listener : config.listeners()) {
             ListenerSecurity security = new ListenerSecurity(
-                    broker.encrypted().of(listener),
+                    encrypted.of(listener),
                     listener.hasLogins() ? Optional.of(mechanisms) : Optional.empty(),
                     access,
                     quotas);
@@ -204,6 +219,7 @@ final class ClientParts {
                             security),
                     apis);
             stopSteps.add("listener " + listener, made::close);
+            connections.put(made.name(), made::connections);
             listeners.add(made);
         }
         return listeners;
@@ -214,38 +230,5 @@ final class ClientParts {
             stopSteps.requireStarting();
             listeners.forEach(KafkaListener::open);
         }
-    }
-
-    /** Creates the pages of the console and the metrics. Their users are those of the Kafka listeners. */
-    Router pages(
-            NodeBroker broker,
-            Balancer balancer,
-            Readiness readiness,
-            SchemaRegistry schemas,
-            AccessControl access,
-            List<KafkaListener> listeners) {
-        Map<String, IntSupplier> connections = new TreeMap<>();
-        listeners.forEach(listener -> connections.put(listener.name(), listener::connections));
-        boolean hasLogins = config.listeners().stream().anyMatch(ProtectedListener::hasLogins);
-        return Router.of(
-                broker,
-                readiness::obstacle,
-                new NodeMetrics(
-                        broker,
-                        balancer,
-                        listeners.getFirst().latencies(),
-                        connections,
-                        certificates,
-                        config.http().byPartition()),
-                access,
-                listeners.getFirst().quotas(),
-                schemas,
-                hasLogins
-                        ? Optional.of(new Mechanisms(
-                                Mechanisms.Settings.PASSWORDS,
-                                () -> broker.quorum().image().security().users(),
-                                broker.clock()::loginMs))
-                        : Optional.empty(),
-                config.http().allowedHosts());
     }
 }

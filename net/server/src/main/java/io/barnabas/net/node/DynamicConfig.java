@@ -14,6 +14,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.NodeSettings;
 import io.barnabas.net.common.config.RestoreMark;
@@ -54,9 +55,9 @@ final class DynamicConfig {
     LogConfig log(TopicInfo topic) {
         LogConfig asked = TopicConfigs.resolve(topic.configs(), settings);
         int largest = TopicConfigs.largestBatch(TopicConfigs.MESSAGE_MAX_BYTES.in(file));
-        String follows = TopicConfigs.FOLLOWS.in(topic.configs());
+        Follows follows = Follows.of(topic.configs());
         // A restore chooses the limit of its topic itself.
-        boolean isCopy = !follows.isEmpty() && RestoreMark.parse(follows).isEmpty();
+        boolean isCopy = follows.isSet() && !(follows instanceof RestoreMark);
         return asked.with(StorageLayout.tiering(image, topic, asked.retention()))
                 .holdingDeletions(DeletionHold.covers(image, topic.id()))
                 .withMaxMessageBytes(isCopy ? largest : Math.min(asked.maxMessageBytes(), largest));

@@ -1,11 +1,11 @@
 package io.barnabas.net.node;
 
-import io.barnabas.log.DecompressionBudget;
+import static io.barnabas.net.broker.connection.Api.api;
+import static io.barnabas.net.broker.connection.Api.longApi;
+
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.TopicInfo;
-import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.admin.AdminDispatcher;
 import io.barnabas.net.broker.api.cluster.AddRaftVoterHandler;
 import io.barnabas.net.broker.api.cluster.ApiVersionsHandler;
 import io.barnabas.net.broker.api.cluster.DescribeClusterHandler;
@@ -19,6 +19,7 @@ import io.barnabas.net.broker.api.config.AlterConfigsHandler;
 import io.barnabas.net.broker.api.config.DescribeConfigsHandler;
 import io.barnabas.net.broker.api.config.IncrementalAlterConfigsHandler;
 import io.barnabas.net.broker.api.config.ListConfigResourcesHandler;
+import io.barnabas.net.broker.api.config.NodeChecks;
 import io.barnabas.net.broker.api.group.ConsumerGroupDescribeHandler;
 import io.barnabas.net.broker.api.group.ConsumerGroupHeartbeatHandler;
 import io.barnabas.net.broker.api.group.DeleteGroupsHandler;
@@ -35,6 +36,7 @@ import io.barnabas.net.broker.api.group.StreamsGroupHeartbeatHandler;
 import io.barnabas.net.broker.api.group.StreamsGroupTopologyDescriptionUpdateHandler;
 import io.barnabas.net.broker.api.group.SyncGroupHandler;
 import io.barnabas.net.broker.api.group.TxnOffsetCommitHandler;
+import io.barnabas.net.broker.api.record.BatchIntake;
 import io.barnabas.net.broker.api.record.DeleteRecordsHandler;
 import io.barnabas.net.broker.api.record.FetchHandler;
 import io.barnabas.net.broker.api.record.ListOffsetsHandler;
@@ -63,7 +65,6 @@ import io.barnabas.net.broker.api.topic.DescribeTopicPartitionsHandler;
 import io.barnabas.net.broker.api.topic.ElectLeadersHandler;
 import io.barnabas.net.broker.api.topic.ListPartitionReassignmentsHandler;
 import io.barnabas.net.broker.api.topic.MetadataHandler;
-import io.barnabas.net.broker.api.topic.SetAsideRequests;
 import io.barnabas.net.broker.api.transaction.AddOffsetsToTxnHandler;
 import io.barnabas.net.broker.api.transaction.AddPartitionsToTxnHandler;
 import io.barnabas.net.broker.api.transaction.DescribeProducersHandler;
@@ -73,44 +74,17 @@ import io.barnabas.net.broker.api.transaction.InitProducerIdHandler;
 import io.barnabas.net.broker.api.transaction.ListTransactionsHandler;
 import io.barnabas.net.broker.api.transaction.WriteTxnMarkersHandler;
 import io.barnabas.net.broker.connection.Api;
-import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.Gate;
-import io.barnabas.net.broker.health.HealthCheck;
-import io.barnabas.net.broker.security.quota.ClientQuotas;
-import io.barnabas.net.feature.balance.BalanceRequests;
-import io.barnabas.net.feature.balance.Balancer;
-import io.barnabas.net.feature.copy.link.LinkService;
-import io.barnabas.net.feature.delay.Schedulers;
-import io.barnabas.net.feature.delay.WaitingRecordsHandler;
-import io.barnabas.net.feature.find.FindRequests;
-import io.barnabas.net.feature.schema.SchemaRegistry;
-import io.barnabas.net.feature.schema.SchemaValidation;
-import io.barnabas.net.feature.share.ShareSessions;
-import io.barnabas.net.feature.share.api.AlterShareGroupOffsetsHandler;
-import io.barnabas.net.feature.share.api.DeleteShareGroupOffsetsHandler;
-import io.barnabas.net.feature.share.api.DescribeShareGroupOffsetsHandler;
-import io.barnabas.net.feature.share.api.ReadShareGroupStateHandler;
-import io.barnabas.net.feature.share.api.ShareAcknowledgeHandler;
-import io.barnabas.net.feature.share.api.ShareFetchHandler;
-import io.barnabas.net.feature.share.api.ShareGroupDescribeHandler;
-import io.barnabas.net.feature.share.api.ShareGroupHeartbeatHandler;
-import io.barnabas.net.feature.share.api.WriteShareGroupStateHandler;
-import io.barnabas.net.feature.telemetry.GetTelemetrySubscriptionsHandler;
-import io.barnabas.net.feature.telemetry.PushTelemetryHandler;
-import java.nio.file.Path;
+import io.barnabas.net.broker.extension.Extensions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
-import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
-import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -118,60 +92,34 @@ import org.apache.kafka.common.message.LeaveGroupRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
-import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
 
-/** The list of the Kafka APIs that a node serves, each with its versions, the permissions that it needs and its handler. */
+/**
+ * The list of the Kafka APIs of the broker, each with its versions, the permissions that it needs and its handler. The features
+ * add those of share groups and telemetry.
+ */
 public final class KafkaApis {
 
     private KafkaApis() {}
 
+    /** The decisions that features make for the broker's own handlers. */
+    record Hooks(
+            BatchIntake intake, Function<TopicInfo, CompletableFuture<Void>> beforeDeleting, NodeChecks settings) {}
+
     /**
-     * Returns the table of all APIs.
+     * Returns the table of all APIs, for a broker whose features do no background work.
      *
-     * @param broker the node that the handlers run in
      * @param logins threads that check passwords
      */
     public static ApiTable of(Broker broker, Executor logins) {
-        SchemaRegistry schemas = new SchemaRegistry(broker);
-        return of(
-                broker,
-                _ -> CompletableFuture.completedFuture(null),
-                schemas,
-                new FindRequests(broker, schemas, DecompressionBudget.alone(), ClientQuotas.NONE),
-                new Balancer(broker),
-                new LinkService(broker),
-                new Schedulers(broker, Path.of("schedules")),
-                new ShareSessions(broker),
-                logins);
+        return new NodeServices(broker, NodeServices.Options.plain()).apis(logins);
     }
 
-    /** Returns the same APIs with the registry that the node serves over HTTP, and the services that it runs. */
-    static ApiTable of(
-            Broker broker,
-            Function<TopicInfo, CompletableFuture<Void>> beforeDeleting,
-            SchemaRegistry schemas,
-            FindRequests finds,
-            Balancer balancer,
-            LinkService linkService,
-            Schedulers schedulers,
-            ShareSessions shares,
-            Executor logins) {
-
-        BalanceRequests balancing = new BalanceRequests(broker, balancer);
-        AdminDispatcher admin = new AdminDispatcher(broker);
-        HealthCheck health = new HealthCheck(broker);
-        admin.serve(AdminApis.HEALTH, (context, _) -> health.verdict(context.access()));
-        admin.serve(AdminApis.FIND, finds);
-        admin.serve(AdminApis.WAITING_RECORDS, new WaitingRecordsHandler(broker, schedulers));
-        new SetAsideRequests(broker).register(admin);
-        balancing.register(admin);
-        linkService.register(admin);
+    static List<Api<?, ?>> all(Broker broker, Extensions features, Hooks hooks, Executor logins) {
         MetadataHandler metadata = new MetadataHandler(broker);
         List<Api<?, ?>> served = new ArrayList<>(List.of(
                 api(
@@ -179,16 +127,13 @@ public final class KafkaApis {
                         3,
                         13,
                         Gate.transaction(Operation.WRITE, ProduceRequestData::transactionalId),
-                        new ProduceHandler(
-                                broker,
-                                new SchemaValidation(
-                                        schemas, () -> broker.quorum().image().clusterId()))),
+                        new ProduceHandler(broker, hooks.intake())),
                 api(ApiKeys.FETCH, 4, 18, Gate.open(), new FetchHandler(broker)),
                 api(ApiKeys.LIST_OFFSETS, 1, 11, Gate.open(), new ListOffsetsHandler(broker)),
                 longApi(ApiKeys.DELETE_RECORDS, 0, 2, Gate.open(), new DeleteRecordsHandler(broker)),
                 api(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, Gate.open(), new OffsetForLeaderEpochHandler(broker)),
                 api(ApiKeys.INIT_PRODUCER_ID, 0, 5, Gate.producer(), new InitProducerIdHandler(broker)),
-                api(ApiKeys.METADATA, 0, 13, Gate.open(), metadata, metadata::takesLong),
+                new Api<>(ApiKeys.METADATA, (short) 0, (short) 13, Gate.open(), metadata, metadata::takesLong),
                 api(ApiKeys.FIND_COORDINATOR, 0, 6, Gate.open(), new FindCoordinatorHandler(broker)),
                 api(
                         ApiKeys.JOIN_GROUP,
@@ -280,16 +225,21 @@ public final class KafkaApis {
                         new StreamsGroupTopologyDescriptionUpdateHandler()),
                 longApi(ApiKeys.DELETE_GROUPS, 0, 3, Gate.open(), new DeleteGroupsHandler(broker)),
                 longApi(ApiKeys.CREATE_TOPICS, 2, 7, Gate.open(), new CreateTopicsHandler(broker)),
-                longApi(ApiKeys.DELETE_TOPICS, 1, 6, Gate.open(), new DeleteTopicsHandler(broker, beforeDeleting)),
+                longApi(
+                        ApiKeys.DELETE_TOPICS,
+                        1,
+                        6,
+                        Gate.open(),
+                        new DeleteTopicsHandler(broker, hooks.beforeDeleting())),
                 longApi(ApiKeys.CREATE_PARTITIONS, 0, 3, Gate.open(), new CreatePartitionsHandler(broker)),
                 longApi(ApiKeys.DESCRIBE_CONFIGS, 1, 4, Gate.open(), new DescribeConfigsHandler(broker)),
-                longApi(ApiKeys.ALTER_CONFIGS, 0, 2, Gate.open(), new AlterConfigsHandler(broker, balancing)),
+                longApi(ApiKeys.ALTER_CONFIGS, 0, 2, Gate.open(), new AlterConfigsHandler(broker, hooks.settings())),
                 longApi(
                         ApiKeys.INCREMENTAL_ALTER_CONFIGS,
                         0,
                         1,
                         Gate.open(),
-                        new IncrementalAlterConfigsHandler(broker, balancing)),
+                        new IncrementalAlterConfigsHandler(broker, hooks.settings())),
                 longApi(
                         ApiKeys.LIST_CONFIG_RESOURCES,
                         0,
@@ -326,7 +276,7 @@ public final class KafkaApis {
                         1,
                         5,
                         Gate.cluster(Operation.DESCRIBE),
-                        new DescribeLogDirsHandler(broker)),
+                        new DescribeLogDirsHandler(broker, features.logDirs())),
                 api(ApiKeys.DESCRIBE_CLUSTER, 0, 2, Gate.open(), new DescribeClusterHandler(broker)),
                 api(ApiKeys.DESCRIBE_QUORUM, 0, 2, Gate.cluster(Operation.DESCRIBE), new DescribeQuorumHandler(broker)),
                 longApi(
@@ -346,15 +296,13 @@ public final class KafkaApis {
                 longApi(ApiKeys.DESCRIBE_PRODUCERS, 0, 0, Gate.open(), new DescribeProducersHandler(broker)),
                 api(ApiKeys.UPDATE_FEATURES, 0, 2, Gate.cluster(Operation.ALTER), new UpdateFeaturesHandler(broker))));
         served.addAll(ofSecurity(broker));
-        served.addAll(ofShareGroups(broker, shares));
-        served.add(api(
-                ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, 0, 0, Gate.open(), new GetTelemetrySubscriptionsHandler(broker)));
-        served.add(api(ApiKeys.PUSH_TELEMETRY, 0, 0, Gate.open(), new PushTelemetryHandler(broker)));
+        served.addAll(features.apis());
         served.add(api(ApiKeys.SASL_HANDSHAKE, 0, 1, Gate.open(), new SaslHandshakeHandler()));
         served.add(api(ApiKeys.SASL_AUTHENTICATE, 0, 2, Gate.open(), new SaslAuthenticateHandler(logins)));
         served.add(api(ApiKeys.API_VERSIONS, 0, 5, Gate.open(), new ApiVersionsHandler(broker, served)));
-        return new ApiTable(
-                served.stream().<Api<?, ?>>map(api -> admin.addTo(api)).toList());
+        return served.stream()
+                .<Api<?, ?>>map(api -> features.admin().addTo(api))
+                .toList();
     }
 
     /** The APIs of access rules, users, delegation tokens and quotas. */
@@ -396,80 +344,5 @@ public final class KafkaApis {
                         1,
                         Gate.cluster(Operation.ALTER_CONFIGS),
                         new AlterClientQuotasHandler(broker)));
-    }
-
-    /** The APIs of share groups (KIP-932). */
-    private static List<Api<?, ?>> ofShareGroups(Broker broker, ShareSessions sessions) {
-        return List.of(
-                api(
-                        ApiKeys.SHARE_FETCH,
-                        1,
-                        2,
-                        Gate.group(Operation.READ, request -> Objects.requireNonNullElse(request.groupId(), "")),
-                        new ShareFetchHandler(broker, sessions)),
-                api(
-                        ApiKeys.SHARE_ACKNOWLEDGE,
-                        1,
-                        2,
-                        Gate.group(Operation.READ, request -> Objects.requireNonNullElse(request.groupId(), "")),
-                        new ShareAcknowledgeHandler(broker, sessions)),
-                api(
-                        ApiKeys.READ_SHARE_GROUP_STATE,
-                        0,
-                        0,
-                        Gate.progress(),
-                        new ReadShareGroupStateHandler(broker, sessions)),
-                api(
-                        ApiKeys.WRITE_SHARE_GROUP_STATE,
-                        0,
-                        1,
-                        Gate.cluster(Operation.CLUSTER_ACTION),
-                        new WriteShareGroupStateHandler(broker)),
-                longApi(
-                        ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
-                        0,
-                        1,
-                        Gate.open(),
-                        new DescribeShareGroupOffsetsHandler(broker)),
-                longApi(
-                        ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
-                        0,
-                        0,
-                        Gate.group(Operation.READ, AlterShareGroupOffsetsRequestData::groupId),
-                        new AlterShareGroupOffsetsHandler(broker)),
-                longApi(
-                        ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
-                        0,
-                        0,
-                        Gate.group(Operation.DELETE, DeleteShareGroupOffsetsRequestData::groupId),
-                        new DeleteShareGroupOffsetsHandler(broker)),
-                api(
-                        ApiKeys.SHARE_GROUP_HEARTBEAT,
-                        1,
-                        1,
-                        Gate.group(Operation.READ, ShareGroupHeartbeatRequestData::groupId),
-                        new ShareGroupHeartbeatHandler(broker)),
-                longApi(ApiKeys.SHARE_GROUP_DESCRIBE, 1, 1, Gate.open(), new ShareGroupDescribeHandler(broker)));
-    }
-
-    private static <Q extends ApiMessage, A extends ApiMessage> Api<Q, A> api(
-            ApiKeys key, int minVersion, int maxVersion, Gate<Q> gate, ApiHandler<Q, A> handler) {
-        return api(key, minVersion, maxVersion, gate, handler, request -> false);
-    }
-
-    /** An API for administrators, whose requests are few and may concern the whole cluster. */
-    private static <Q extends ApiMessage, A extends ApiMessage> Api<Q, A> longApi(
-            ApiKeys key, int minVersion, int maxVersion, Gate<Q> gate, ApiHandler<Q, A> handler) {
-        return api(key, minVersion, maxVersion, gate, handler, request -> true);
-    }
-
-    private static <Q extends ApiMessage, A extends ApiMessage> Api<Q, A> api(
-            ApiKeys key,
-            int minVersion,
-            int maxVersion,
-            Gate<Q> gate,
-            ApiHandler<Q, A> handler,
-            Predicate<Q> longWork) {
-        return new Api<>(key, (short) minVersion, (short) maxVersion, gate, handler, longWork);
     }
 }

@@ -8,9 +8,6 @@ import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.image.PartitionIds;
 import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.net.admin.report.DeadLetterCondition;
-import io.barnabas.net.admin.report.ScheduleCondition;
-import io.barnabas.net.admin.report.StorageCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.BrokerSettings;
 import io.barnabas.net.broker.Peers;
@@ -20,12 +17,7 @@ import io.barnabas.net.broker.Transactions;
 import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.offsets.OffsetsView;
-import io.barnabas.net.feature.copy.link.report.LinkReporters;
-import io.barnabas.net.feature.telemetry.ClientReports;
-import io.barnabas.net.feature.tier.StorageConditions;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -39,17 +31,11 @@ record NodeBroker(
         Transactions transactions,
         Peers peers,
         TopicTraffic traffic,
-        ClientReports reports,
-        LinkReporters linkReporters,
-        Map<String, ScheduleCondition> schedules,
-        Set<DeadLetterCondition> deadLetters,
         ClusterClock clock,
         RecordMemory recordMemory,
         PartitionHost partitions,
-        StorageConditions storageConditions,
         BooleanSupplier cutOff,
         Supplier<NetworkState> networkState,
-        EncryptedListeners encrypted,
         StateBudget budget,
         BrokerSettings settings)
         implements Broker {
@@ -83,11 +69,6 @@ record NodeBroker(
     }
 
     @Override
-    public Optional<StorageCondition> storage() {
-        return storageConditions.now();
-    }
-
-    @Override
     public Optional<OffsetsView> offsetsView() {
         return Optional.of(offsets);
     }
@@ -100,10 +81,5 @@ record NodeBroker(
     @Override
     public NetworkState network() {
         return networkState.get();
-    }
-
-    @Override
-    public Optional<String> tlsError(String listener, Map<String, String> node) {
-        return encrypted.validationError(listener, node);
     }
 }

@@ -10,8 +10,6 @@ import io.barnabas.net.tls.ListenerTls;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,11 +56,6 @@ final class NodeSite {
     /** Serves the pages from now on. */
     void open(Router router) throws NodeStartException {
         pages.complete(router);
-        // Also without a listener: the consoles of other nodes show this node's traffic.
-        ScheduledExecutorService recorder = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("history").factory());
-        router.recordHistory(recorder);
-        stopSteps.add("the history", recorder::shutdownNow);
         if (listener.isPresent()) {
             listener.get().open(router);
             stopSteps.add("the pages", () -> listener.get().shut(obstacle));

@@ -5,26 +5,15 @@ import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.group.GroupCoordinator;
 import io.barnabas.metadata.rules.image.RecoveryState;
-import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.net.Causes;
 import io.barnabas.net.broker.connection.KafkaListener;
 import io.barnabas.net.broker.connection.PeerRequests;
+import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.http.Router;
 import io.barnabas.net.broker.network.RelayedRpc;
-import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.transaction.LedPartitions;
 import io.barnabas.net.broker.transaction.PeerRpcServer;
-import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.config.NodeKeys;
-import io.barnabas.net.feature.backup.FinalBackups;
-import io.barnabas.net.feature.backup.MetadataBackups;
-import io.barnabas.net.feature.balance.Balancer;
-import io.barnabas.net.feature.copy.link.LinkService;
-import io.barnabas.net.feature.delay.Schedulers;
-import io.barnabas.net.feature.find.FindRequests;
-import io.barnabas.net.feature.schema.SchemaRegistry;
-import io.barnabas.net.feature.share.LetterSearch;
-import io.barnabas.net.feature.share.ShareSessions;
 import io.barnabas.net.node.data.DataDirectories;
 import io.barnabas.net.node.data.DataDirectoryException;
 import io.barnabas.net.node.data.FileNeeds;
@@ -127,40 +116,14 @@ final class NodeStartup {
         GroupCoordinator groups =
                 clients.openGroups(quorum, settings, clients.markerWriter(quorum, host, led, links, nodes), budget);
         CompletableFuture<PeerRequests.Answers> answers = new CompletableFuture<>();
-        NodeBroker broker = clients.broker(quorum, groups, host, nodes, answers, encrypted, budget);
-        AccessControl access = new AccessControl(
-                config.clients().access(),
-                () -> quorum.image().security().rules(),
-                topic -> LostTopic.originalOf(quorum.image(), topic),
-                topic -> ScheduleTopics.targetOrSelf(quorum.image(), topic));
-        SchemaRegistry schemas = new SchemaRegistry(broker);
-        Balancer balancer = new Balancer(broker);
-        stopSteps.add("the balancer", balancer::close);
-        LinkService linkService = new LinkService(broker);
-        Schedulers schedulers = new Schedulers(broker, config.metadataDir().resolve("schedules"));
-        FinalBackups finalBackups = new FinalBackups(broker, context.storage());
-        stopSteps.add("the backups of deleted topics", finalBackups::close);
-        ShareSessions shares = new ShareSessions(broker);
-        List<KafkaListener> listeners = clients.listeners(
-                links,
-                broker,
-                (logins, quotas) -> KafkaApis.of(
-                        broker,
-                        finalBackups::beforeDeleting,
-                        schemas,
-                        new FindRequests(broker, schemas, broker.recordMemory().unpacking(), quotas),
-                        balancer,
-                        linkService,
-                        schedulers,
-                        shares,
-                        logins),
-                access,
-                answers,
-                files,
-                settings);
+        NodeBroker broker = clients.broker(quorum, groups, host, nodes, answers, budget);
+        NodeServices services = new NodeServices(broker, clients.options(broker, encrypted, settings));
+        for (Feature feature : services.features()) {
+            stopSteps.add(feature.getClass().getSimpleName(), feature::close);
+        }
+        List<KafkaListener> listeners = clients.listeners(links, broker, services, answers, files, encrypted);
         Readiness readiness = new Readiness(broker, host);
-        Router pages = clients.pages(broker, balancer, readiness, schemas, access, listeners);
-
+        Router pages = services.pages(readiness::obstacle, config.http().allowedHosts());
         Optional<String> moved = ChangedRaftAddress.of(config, quorum);
         moved.ifPresent(LOG::warn);
         obstacle = "the node is starting: " + moved.orElse("waiting for a majority of the metadata quorum");
@@ -205,13 +168,10 @@ final class NodeStartup {
         if (!isRecovering) {
             cluster.startDuties(broker, readiness, topics, control);
         }
-        balancer.start();
-        stopSteps.add("the links", linkService::close);
-        linkService.start();
-        stopSteps.add("the schedulers", schedulers::close);
-        schedulers.start();
-        stopSteps.add("the search for dead letters", new LetterSearch(broker, shares)::close);
-        stopSteps.add("the backups", MetadataBackups.start(broker, context.storage())::close);
+        for (Feature feature : services.features()) {
+            stopSteps.add(feature.getClass().getSimpleName(), feature::stop);
+            feature.start();
+        }
         site.open(pages);
         if (config.http().registry().isPresent()) {
             site.openRegistry(config.http().registry().get(), encrypted.first(), pages);

@@ -32,6 +32,18 @@ public record Api<Q extends ApiMessage, A extends ApiMessage>(
         }
     }
 
+    /** Returns an API whose requests are handled on the client's event loop. */
+    public static <Q extends ApiMessage, A extends ApiMessage> Api<Q, A> api(
+            ApiKeys key, int minVersion, int maxVersion, Gate<Q> gate, ApiHandler<Q, A> handler) {
+        return new Api<>(key, (short) minVersion, (short) maxVersion, gate, handler, _ -> false);
+    }
+
+    /** Returns an API for administrators, whose requests are few and may concern the whole cluster. */
+    public static <Q extends ApiMessage, A extends ApiMessage> Api<Q, A> longApi(
+            ApiKeys key, int minVersion, int maxVersion, Gate<Q> gate, ApiHandler<Q, A> handler) {
+        return new Api<>(key, (short) minVersion, (short) maxVersion, gate, handler, _ -> true);
+    }
+
     @SuppressWarnings("unchecked") // the decoder makes the message that the key has
     boolean takesLong(ApiMessage request) {
         return longWork.test((Q) request);

@@ -14,10 +14,16 @@ import org.apache.kafka.common.protocol.ApiKeys;
 public final class ApiTable {
 
     private final Map<ApiKeys, Api<?, ?>> apis = new EnumMap<>(ApiKeys.class);
-    private final RequestLatencies latencies = new RequestLatencies();
+    private final RequestLatencies latencies;
 
     /** Creates a table of these APIs. */
     public ApiTable(List<Api<?, ?>> served) {
+        this(served, new RequestLatencies());
+    }
+
+    /** Creates a table whose listeners record their latencies in a given place. */
+    public ApiTable(List<Api<?, ?>> served, RequestLatencies latencies) {
+        this.latencies = latencies;
         served.forEach(api -> apis.put(api.key(), api));
     }
 

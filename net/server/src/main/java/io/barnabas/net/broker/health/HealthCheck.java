@@ -22,9 +22,6 @@ import io.barnabas.net.broker.health.rules.TransactionFindings;
 import io.barnabas.net.broker.health.rules.Verdict;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.config.BalanceKeys;
-import io.barnabas.net.feature.copy.link.LinkFindings;
-import io.barnabas.net.feature.copy.link.status.LinkSurvey;
-import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +47,7 @@ public final class HealthCheck {
 
     private final Broker broker;
     private final Survey survey;
-    private final LinkSurvey links;
+    private final List<FindingSource> sources;
     private final TransactionSurvey transactions;
 
     /** The survey that has been requested and has not begun. */
@@ -58,12 +55,17 @@ public final class HealthCheck {
 
     private boolean isRunning;
 
-    private record Seen(Observation cluster, List<LinkStatus> links, List<IdleTransaction> hanging) {}
+    private record Seen(Observation cluster, List<Finding> ofFeatures, List<IdleTransaction> hanging) {}
 
+    /** Creates a check for callers that need only the states of nodes and partitions. */
     public HealthCheck(Broker broker) {
+        this(broker, List.of());
+    }
+
+    public HealthCheck(Broker broker, List<FindingSource> sources) {
         this.broker = broker;
         this.survey = new Survey(this::layout, this::ask);
-        this.links = new LinkSurvey(broker);
+        this.sources = sources;
         this.transactions = new TransactionSurvey(() -> broker.quorum().image().coordinators(), this::ask);
     }
 
@@ -75,7 +77,7 @@ public final class HealthCheck {
                         ? NetworkFindings.addTo(HealthRule.verdict(seen.cluster()), broker.network())
                                 .with(DeletionHoldFindings.of(broker.quorum().image()))
                                 .with(TransactionFindings.of(seen.hanging()))
-                                .with(LinkFindings.of(seen.links()))
+                                .with(seen.ofFeatures())
                                 .with(otherHistories())
                         : HealthRule.verdict(
                                 seen.cluster().restrictedTo(topic -> access.allowsTopic(Operation.DESCRIBE, topic))));
@@ -100,9 +102,14 @@ public final class HealthCheck {
     private void run() {
         for (CompletableFuture<Seen> wanted = take(); wanted != null; wanted = take()) {
             try {
-                CompletableFuture<List<LinkStatus>> ofLinks = links.all();
+                CompletableFuture<Observation> observed = new CompletableFuture<>();
+                List<CompletableFuture<List<Finding>>> asked =
+                        sources.stream().map(source -> source.find(observed)).toList();
                 Observation cluster = survey.observe();
-                wanted.complete(new Seen(cluster, ofLinks.join(), transactions.hanging(cluster.reports())));
+                observed.complete(cluster);
+                List<Finding> ofFeatures =
+                        asked.stream().flatMap(found -> found.join().stream()).toList();
+                wanted.complete(new Seen(cluster, ofFeatures, transactions.hanging(cluster.reports())));
             } catch (InterruptedException | RuntimeException e) {
                 wanted.completeExceptionally(e);
             }
@@ -166,12 +173,7 @@ public final class HealthCheck {
         if (!image.has(FeatureLevels.Feature.BALANCING)) {
             return ClusterLayout.Balancing.UNAVAILABLE;
         }
-        return BalanceKeys.MODE
-                        .find(settings)
-                        .filter(mode -> mode.equalsIgnoreCase("heal") || mode.equalsIgnoreCase("all"))
-                        .isPresent()
-                ? ClusterLayout.Balancing.HEALING
-                : ClusterLayout.Balancing.ON_REQUEST;
+        return BalanceKeys.heals(settings) ? ClusterLayout.Balancing.HEALING : ClusterLayout.Balancing.ON_REQUEST;
     }
 
     private static ClusterLayout.Partition layout(MetadataImage image, PartitionInfo partition) {

@@ -2,7 +2,6 @@ package io.barnabas.net.broker.http;
 
 import io.barnabas.net.Causes;
 import io.barnabas.net.ConnectionLimit;
-import io.barnabas.net.feature.schema.RegistryPage;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -115,7 +114,9 @@ final class Exchange extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
 
     private static Reply refusal(String uri, int status, String message) {
-        return uri.startsWith(RegistryPage.PATH) ? RegistryPage.refusal(status, message) : Reply.text(status, message);
+        return uri.startsWith(RegistryRoute.PATH)
+                ? RegistryRoute.refusal(status, message)
+                : Reply.text(status, message);
     }
 
     private void send(ChannelHandlerContext channel, Reply reply, HttpVersion version, boolean headersOnly) {

@@ -2,7 +2,6 @@ package io.barnabas.net.broker.http;
 
 import io.barnabas.net.ConnectionLimit;
 import io.barnabas.net.OpenFiles;
-import io.barnabas.net.feature.schema.RegistryPage;
 import io.barnabas.net.tls.ListenerTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;
@@ -112,7 +111,7 @@ public final class HttpListener implements AutoCloseable {
      */
     public static HttpListener bindRegistry(String host, int port, Optional<ListenerTls> tls, Router site)
             throws IOException {
-        return new HttpListener(host, port, tls, site, RegistryPage.PATH);
+        return new HttpListener(host, port, tls, site, RegistryRoute.PATH);
     }
 
     /** Serves these pages from now on. */

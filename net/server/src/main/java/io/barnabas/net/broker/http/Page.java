@@ -6,4 +6,14 @@ import java.io.IOException;
 @FunctionalInterface
 public interface Page {
     Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException;
+
+    /** Answers a request that another node has forwarded with its method and body. */
+    default Reply answerForwarded(PageRequest visit) throws RefusedException, InterruptedException {
+        throw new RefusedException(405, "only GET requests are forwarded to other nodes");
+    }
+
+    /** Whether the page uses the parameter {@code node} itself. Otherwise the request is forwarded to that node. */
+    default boolean choosesNode() {
+        return false;
+    }
 }

@@ -2,35 +2,13 @@ package io.barnabas.net.broker.http;
 
 import io.barnabas.net.Causes;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.Login;
 import io.barnabas.net.broker.security.login.LoginAudit;
 import io.barnabas.net.broker.security.login.LoginFailedException;
 import io.barnabas.net.broker.security.login.Mechanisms;
-import io.barnabas.net.broker.security.quota.ClientQuotas;
-import io.barnabas.net.feature.balance.BalancePage;
-import io.barnabas.net.feature.console.AclCheckPage;
-import io.barnabas.net.feature.console.AssetsPage;
-import io.barnabas.net.feature.console.History;
-import io.barnabas.net.feature.console.KafkaPage;
-import io.barnabas.net.feature.console.ListenersPage;
-import io.barnabas.net.feature.console.ManualPage;
-import io.barnabas.net.feature.console.NodePage;
-import io.barnabas.net.feature.console.RecordsPage;
-import io.barnabas.net.feature.console.SettingCheckPage;
-import io.barnabas.net.feature.console.TopicsPage;
-import io.barnabas.net.feature.console.ValuesPage;
-import io.barnabas.net.feature.copy.link.LinksPage;
-import io.barnabas.net.feature.delay.DelayedPage;
-import io.barnabas.net.feature.find.FindPage;
-import io.barnabas.net.feature.schema.RegistryPage;
-import io.barnabas.net.feature.schema.SchemaChangesPage;
-import io.barnabas.net.feature.schema.SchemaRegistry;
-import io.barnabas.net.feature.share.page.DeadLettersPage;
-import io.barnabas.net.feature.share.page.QueuePage;
-import io.barnabas.net.feature.telemetry.ClientsPage;
-import io.barnabas.net.feature.tier.StoragePage;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.proto.PageQuestion;
 import io.barnabas.net.tls.ListenerTls;
@@ -47,8 +25,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -65,8 +41,6 @@ public final class Router implements Front {
     /** The pages by the prefix of their paths. */
     private final NavigableMap<String, Page> pages = new TreeMap<>();
 
-    private final History history;
-    private final RegistryPage registry;
     private final OtherNodes others;
     private final KnownHosts hosts;
     private final Optional<Mechanisms> logins;
@@ -77,82 +51,34 @@ public final class Router implements Front {
     private record Remembered(String principal, Map<String, String> proofs, long atNs) {}
 
     /**
-     * Creates the pages of a node.
-     *
-     * @param unready why the node is not ready for clients; empty when it is
+     * @param pages by the prefix of their paths
      * @param logins the mechanisms by which HTTP requests are authenticated; empty when none are
      * @param allowedHosts {@code http.allowed.hosts}
      */
-    public static Router of(
-            Broker broker,
-            Supplier<Optional<String>> unready,
-            NodeMetrics metrics,
-            AccessControl control,
-            ClientQuotas clientQuotas,
-            SchemaRegistry schemas,
-            Optional<Mechanisms> logins,
-            List<String> allowedHosts) {
-        UserQuotas quotas = new UserQuotas(clientQuotas);
-        Semaphore largeRecords = new Semaphore(1, true);
-        History history = new History(broker, control);
-        RegistryPage registry = new RegistryPage(broker, schemas, control);
-        VerdictPage verdict = new VerdictPage(broker, control);
-        return new Router(
-                history,
-                registry,
-                Map.ofEntries(
-                        Map.entry("/", new AssetsPage()),
-                        Map.entry(ManualPage.PATH, new ManualPage()),
-                        Map.entry(HealthPage.PATH, new HealthPage(unready)),
-                        Map.entry(VerdictPage.PATH, verdict),
-                        Map.entry(VerdictPage.STATUS_PATH, verdict),
-                        Map.entry(MetricsPage.PATH, new MetricsPage(metrics, control)),
-                        Map.entry(KafkaPage.PATH, new KafkaPage(broker, control)),
-                        Map.entry(History.PATH, history),
-                        Map.entry(TopicsPage.PATH, new TopicsPage(broker, control, history)),
-                        Map.entry(RegistryPage.PATH, registry),
-                        Map.entry(ClientsPage.PATH, new ClientsPage(broker.reports(), control)),
-                        Map.entry(ListenersPage.PATH, new ListenersPage(broker, logins)),
-                        Map.entry(
-                                RecordsPage.PATH,
-                                quotas.counted(new RecordsPage(broker, control, schemas, quotas, largeRecords))),
-                        Map.entry(FindPage.PATH, new FindPage(broker, control, schemas)),
-                        Map.entry(SchemaChangesPage.PATH, new SchemaChangesPage(schemas, control)),
-                        Map.entry(StoragePage.PATH, new StoragePage(broker, control)),
-                        Map.entry(BalancePage.PATH, new BalancePage(broker)),
-                        Map.entry(LinksPage.PATH, new LinksPage(broker)),
-                        Map.entry(NodePage.PATH, new NodePage(broker, metrics, control)),
-                        Map.entry(AclCheckPage.PATH, new AclCheckPage(control)),
-                        Map.entry(SettingCheckPage.PATH, new SettingCheckPage(broker, control)),
-                        Map.entry(ValuesPage.PATH, new ValuesPage()),
-                        Map.entry(DelayedPage.PATH, new DelayedPage(broker, control)),
-                        Map.entry(QueuePage.PATH, new QueuePage(broker)),
-                        Map.entry(
-                                DeadLettersPage.PATH,
-                                quotas.counted(new DeadLettersPage(broker, control, schemas, quotas, largeRecords)))),
-                new OtherNodes(broker),
-                new KnownHosts(broker, allowedHosts),
-                logins);
-    }
-
-    private Router(
-            History history,
-            RegistryPage registry,
-            Map<String, Page> pages,
-            OtherNodes others,
-            KnownHosts hosts,
-            Optional<Mechanisms> logins) {
-        this.hosts = hosts;
-        this.history = history;
-        this.registry = registry;
-        this.others = others;
+    public Router(Broker broker, Map<String, Page> pages, Optional<Mechanisms> logins, List<String> allowedHosts) {
+        this.hosts = new KnownHosts(broker, allowedHosts);
+        this.others = new OtherNodes(broker);
         this.pages.putAll(pages);
         this.logins = logins;
     }
 
-    /** Records traffic and lags from now on, until the executor is shut down. */
-    public void recordHistory(ScheduledExecutorService executor) {
-        executor.scheduleAtFixedRate(history::remember, 0, History.STEP_S, TimeUnit.SECONDS);
+    /**
+     * Returns the pages that monitors use, which every node has.
+     *
+     * @param unready why the node is not ready for clients; empty when it is
+     */
+    public static Map<String, Page> monitoringPages(
+            Supplier<Optional<String>> unready, HealthCheck health, NodeMetrics metrics, AccessControl control) {
+        VerdictPage verdict = new VerdictPage(health, control);
+        return Map.of(
+                HealthPage.PATH,
+                new HealthPage(unready),
+                VerdictPage.PATH,
+                verdict,
+                VerdictPage.STATUS_PATH,
+                verdict,
+                MetricsPage.PATH,
+                new MetricsPage(metrics, control));
     }
 
     @Override
@@ -224,14 +150,16 @@ public final class Router implements Front {
         if (logins.isPresent() && visit.principal().equals(ListenerTls.ANONYMOUS) && !isForEverybody(visit.path())) {
             throw new RefusedException(401, "log in as a user of the cluster");
         }
-        if (!visit.path().startsWith(KafkaPage.PATH) && others.isMeant(visit)) {
-            return others.ask(visit);
-        }
+        Page page = pageOf(visit);
+        return !page.choosesNode() && others.isMeant(visit) ? others.ask(visit) : page.answer(visit);
+    }
+
+    private Page pageOf(PageRequest visit) throws RefusedException {
         for (Map.Entry<String, Page> page = pages.floorEntry(visit.path());
                 page != null;
                 page = pages.lowerEntry(page.getKey())) {
             if (visit.path().startsWith(page.getKey())) {
-                return page.getValue().answer(visit);
+                return page.getValue();
             }
         }
         throw new RefusedException(404, "there is nothing at " + visit.path());
@@ -241,10 +169,11 @@ public final class Router implements Front {
     public PageAnswer answer(PageQuestion question) {
         try {
             try {
+                PageRequest visit = OtherNodes.visit(question);
                 return OtherNodes.answer(
                         question.getMethod().isEmpty()
-                                ? answer(OtherNodes.visit(question))
-                                : registry.answerForwarded(OtherNodes.visit(question)));
+                                ? answer(visit)
+                                : pageOf(visit).answerForwarded(visit));
             } catch (RefusedException e) {
                 return OtherNodes.answer(Reply.text(e.status(), Causes.message(e)));
             }

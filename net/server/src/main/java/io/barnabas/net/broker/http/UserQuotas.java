@@ -25,7 +25,7 @@ public final class UserQuotas {
     }
 
     /** Returns a page whose POST bodies count as produced, and whose other responses count as consumed. A stream needs a {@link Meter}. */
-    Page counted(Page records) {
+    public Page counted(Page records) {
         return visit -> {
             if (visit.method().equals(HttpMethod.POST)) {
                 admit(visit, QuotaKey.PRODUCED);

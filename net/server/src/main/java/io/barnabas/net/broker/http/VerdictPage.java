@@ -1,7 +1,6 @@
 package io.barnabas.net.broker.http;
 
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.health.rules.Severity;
 import io.barnabas.net.broker.security.access.Access;
@@ -18,8 +17,8 @@ final class VerdictPage implements Page {
     private final HealthCheck health;
     private final AccessControl control;
 
-    VerdictPage(Broker broker, AccessControl control) {
-        this.health = new HealthCheck(broker);
+    VerdictPage(HealthCheck health, AccessControl control) {
+        this.health = health;
         this.control = control;
     }
 

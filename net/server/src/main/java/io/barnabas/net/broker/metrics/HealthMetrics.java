@@ -1,28 +1,22 @@
 package io.barnabas.net.broker.metrics;
 
 import io.barnabas.net.admin.field.ReportJson;
-import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.health.rules.Finding;
 import io.barnabas.net.broker.health.rules.Severity;
 import io.barnabas.net.broker.health.rules.Verdict;
 import io.barnabas.net.broker.security.access.Access;
-import io.barnabas.net.feature.copy.link.LinkMetrics;
-import io.barnabas.net.feature.copy.link.status.LinkSurvey;
-import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The metrics of the health verdict and of links. Only the leader of the metadata quorum computes it; the other nodes report zeros, so that
+ * The metrics of the health verdict. Only the leader of the metadata quorum computes it; the other nodes report zeros, so that
  * the sum over all nodes is the cluster.
  */
 final class HealthMetrics {
@@ -41,14 +35,12 @@ final class HealthMetrics {
             null);
 
     private final HealthCheck health;
-    private final LinkSurvey links;
 
     /** The verdict of the last scrape, which stands in when the next one takes too long. */
     private volatile Optional<Verdict> last = Optional.empty();
 
-    HealthMetrics(Broker broker) {
-        this.health = new HealthCheck(broker);
-        this.links = new LinkSurvey(broker);
+    HealthMetrics(HealthCheck health) {
+        this.health = health;
     }
 
     /** Returns the metrics; they have no values while a new leader of the quorum has no verdict yet. */
@@ -56,9 +48,6 @@ final class HealthMetrics {
         Family offline = new Family(Metric.OFFLINE_PARTITIONS);
         Family partitions = new Family(Metric.HEALTH_PARTITIONS);
         Family findings = new Family(Metric.HEALTH_FINDINGS);
-        // This survey has a shorter timeout than the verdict, and runs beside it.
-        CompletableFuture<List<LinkStatus>> ofLinks =
-                isController ? links.all() : CompletableFuture.completedFuture(List.of());
         verdict(isController).ifPresent(verdict -> {
             offline.add(verdict.partitions().offline());
             partitions.add(verdict.partitions().online(), "online");
@@ -73,10 +62,7 @@ final class HealthMetrics {
                         ReportJson.label(kind));
             }
         });
-        return Stream.concat(
-                        Stream.of(offline.snapshot(), partitions.snapshot(), findings.snapshot()),
-                        LinkMetrics.of(ofLinks.join()).stream())
-                .toList();
+        return List.of(offline.snapshot(), partitions.snapshot(), findings.snapshot());
     }
 
     private Optional<Verdict> verdict(boolean isController) {

@@ -15,14 +15,9 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.ClusterView;
 import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.broker.connection.RequestLatencies;
+import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.health.LocalDisks;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.feature.balance.BalanceMetrics;
-import io.barnabas.net.feature.balance.Balancer;
-import io.barnabas.net.feature.balance.SettingsInForce;
-import io.barnabas.net.feature.delay.ScheduleMetrics;
-import io.barnabas.net.feature.find.KeyFilterMetrics;
-import io.barnabas.net.feature.tier.StorageMetrics;
 import io.barnabas.net.tls.Certificates;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.ArrayList;
@@ -30,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -41,7 +37,7 @@ import java.util.stream.Collectors;
 public final class NodeMetrics {
 
     private final Broker broker;
-    private final Balancer balancer;
+    private final List<MetricSource> sources;
     private final GroupLagReader groups;
     private final HealthMetrics health;
     private final LatencyMetrics latencies;
@@ -51,6 +47,7 @@ public final class NodeMetrics {
     private final Certificates certificates;
 
     /**
+     * @param sources the metrics of the features
      * @param requests the latencies of the clients' requests
      * @param connections the number of connected clients, by listener
      * @param certificates the certificates of the node
@@ -58,7 +55,8 @@ public final class NodeMetrics {
      */
     public NodeMetrics(
             Broker broker,
-            Balancer balancer,
+            HealthCheck health,
+            List<MetricSource> sources,
             RequestLatencies requests,
             Map<String, IntSupplier> connections,
             Certificates certificates,
@@ -66,9 +64,9 @@ public final class NodeMetrics {
         this.certificates = certificates;
         this.connections = connections;
         this.broker = broker;
-        this.balancer = balancer;
+        this.sources = sources;
         this.groups = new GroupLagReader(broker);
-        this.health = new HealthMetrics(broker);
+        this.health = new HealthMetrics(health);
         this.latencies = new LatencyMetrics(requests, broker.partitions().metrics());
         this.byPartition = byPartition;
     }
@@ -78,14 +76,14 @@ public final class NodeMetrics {
 
     public Scrape collect() throws InterruptedException {
         List<MetricSnapshot> all = new ArrayList<>();
+        List<CompletableFuture<List<MetricSnapshot>>> ofFeatures =
+                sources.stream().map(MetricSource::collect).toList();
         ClusterView view = new ClusterView(broker);
         partitions(view, all);
         quorum(view, all);
         directories(all);
         all.addAll(NetworkMetrics.of(broker.network(), broker.partitions().metrics()));
-        all.addAll(KeyFilterMetrics.of(broker.partitions().replicas()));
-        all.addAll(StorageMetrics.of(broker, byPartition));
-        all.addAll(ScheduleMetrics.of(broker.schedules()));
+        ofFeatures.forEach(metrics -> all.addAll(metrics.join()));
         Family clients = new Family(Metric.CONNECTIONS);
         connections.forEach((listener, count) -> clients.add(count.getAsInt(), listener));
         all.add(clients.snapshot());
@@ -227,13 +225,6 @@ public final class NodeMetrics {
                 .filter(node -> !node.fenced())
                 .count();
         all.addAll(health.collect(isController));
-        all.addAll(
-                isController
-                        ? BalanceMetrics.ofLeader(
-                                SettingsInForce.of(broker).mode(),
-                                balancer.lastReport(),
-                                view.image().balance().history())
-                        : BalanceMetrics.zeros());
         all.add(gauge(Metric.ACTIVE_BROKERS, isController ? live : 0));
         all.add(gauge(
                 Metric.FENCED_BROKERS,

@@ -5,6 +5,7 @@ import static io.barnabas.net.common.config.ValueType.longInteger;
 import static io.barnabas.net.common.config.ValueType.word;
 
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.config.ConfigDef;
 
 /** The settings of the balancer. */
@@ -56,5 +57,12 @@ public final class BalanceKeys {
     /** Whether a key is one of these, which hold for the cluster and not for a node. */
     public static boolean contains(String key) {
         return BALANCING.settings().containsKey(key);
+    }
+
+    /** Whether the mode in a node's settings lets the balancer replace lost replicas and change the voters. */
+    public static boolean heals(Map<String, String> settings) {
+        return MODE.find(settings)
+                .filter(mode -> mode.equalsIgnoreCase("heal") || mode.equalsIgnoreCase("all"))
+                .isPresent();
     }
 }

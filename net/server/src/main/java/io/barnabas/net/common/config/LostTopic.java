@@ -5,7 +5,6 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The name and the settings of {@code lost.TOPIC}, in which a reverse saves the records that it truncates.
@@ -16,19 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class LostTopic {
 
     private static final String PREFIX = "lost.";
-    private static final String MARK = "lost:";
 
     /** Leaves room for the prefix and a number. */
     private static final int MAX_ORIGINAL_LENGTH = 240;
 
     private LostTopic() {}
-
-    /** Returns the name of the original, if this value of {@code follows} marks a lost topic. */
-    public static Optional<String> originalOf(@Nullable String follows) {
-        return Optional.ofNullable(follows)
-                .filter(value -> value.startsWith(MARK))
-                .map(value -> value.substring(MARK.length()));
-    }
 
     /** Returns the name of the original, if the topic of this name is a lost topic. */
     public static Optional<String> originalOf(MetadataImage image, String topic) {
@@ -36,7 +27,9 @@ public final class LostTopic {
     }
 
     private static Optional<String> originalOf(TopicInfo topic) {
-        return originalOf(topic.configs().get(TopicConfigs.FOLLOWS.name()));
+        return Follows.of(topic.configs()) instanceof Follows.Lost(String original)
+                ? Optional.of(original)
+                : Optional.empty();
     }
 
     /** Returns the lost topic of a topic, if there is one. */
@@ -75,7 +68,7 @@ public final class LostTopic {
      */
     public static Map<String, String> settings(TopicInfo original, Map<String, String> node) {
         Map<String, String> settings = new HashMap<>();
-        settings.put(TopicConfigs.FOLLOWS.name(), MARK + original.name());
+        settings.put(TopicConfigs.FOLLOWS.name(), new Follows.Lost(original.name()).toString());
         settings.put("cleanup.policy", "delete");
         settings.put("retention.ms", "-1");
         settings.put("retention.bytes", "-1");

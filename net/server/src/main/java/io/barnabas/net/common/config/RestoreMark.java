@@ -5,14 +5,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The value of the setting {@code follows} on a topic that is being restored, by which a later run recognises its own copy.
  *
  * @param topic the topic's directory in the store, or its id when it has none
  */
-public record RestoreMark(String storageId, String topic, OptionalLong untilMs) {
+public record RestoreMark(String storageId, String topic, OptionalLong untilMs) implements Follows {
 
     private static final Pattern MARK = Pattern.compile("restore:([^/]*)/([^@]+)(?:@(-?\\d{1,18}))?");
 
@@ -24,8 +23,8 @@ public record RestoreMark(String storageId, String topic, OptionalLong untilMs) 
     }
 
     /** Reads a value of {@code follows}; empty when no restore has set it. */
-    public static Optional<RestoreMark> parse(@Nullable String follows) {
-        Matcher parts = MARK.matcher(follows == null ? "" : follows);
+    static Optional<RestoreMark> parse(String follows) {
+        Matcher parts = MARK.matcher(follows);
         return parts.matches()
                 ? Optional.of(new RestoreMark(
                         parts.group(1),

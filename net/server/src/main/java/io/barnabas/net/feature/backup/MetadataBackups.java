@@ -74,18 +74,16 @@ public final class MetadataBackups implements AutoCloseable {
         }
     }
 
-    private MetadataBackups(Broker broker, ClusterStorage storage) {
+    MetadataBackups(Broker broker, ClusterStorage storage) {
         this.broker = broker;
         this.quorum = broker.quorum();
         this.storage = storage;
     }
 
     /** Starts the duty, which does nothing while the cluster has no store or another node leads the quorum. */
-    public static MetadataBackups start(Broker broker, ClusterStorage storage) {
-        MetadataBackups duty = new MetadataBackups(broker, storage);
-        duty.repeat(duty::writeIfDue);
-        duty.repeat(duty::sweepIfDue);
-        return duty;
+    void start() {
+        repeat(this::writeIfDue);
+        repeat(this::sweepIfDue);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored")

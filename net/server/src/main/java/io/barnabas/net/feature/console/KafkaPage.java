@@ -157,4 +157,9 @@ public final class KafkaPage implements Page {
             default -> Stream.empty();
         };
     }
+
+    @Override
+    public boolean choosesNode() {
+        return true;
+    }
 }

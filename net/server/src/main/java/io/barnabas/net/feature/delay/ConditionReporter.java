@@ -6,6 +6,7 @@ import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.clock.rules.ClusterTime;
 import io.barnabas.net.feature.delay.rules.Schedule;
+import java.util.Map;
 
 /** Publishes the {@link ScheduleCondition} of one scheduler, for the health check and the metrics. For the scheduler's thread. */
 final class ConditionReporter {
@@ -13,6 +14,7 @@ final class ConditionReporter {
     private static final long INTERVAL_MS = 1_000;
 
     private final Broker broker;
+    private final Map<String, ScheduleCondition> conditions;
     private final Term term;
     private final String name;
     private final Target target;
@@ -27,8 +29,9 @@ final class ConditionReporter {
 
     private long unreadSinceMs;
 
-    ConditionReporter(Broker broker, Term term, Target target) {
+    ConditionReporter(Broker broker, Map<String, ScheduleCondition> conditions, Term term, Target target) {
         this.broker = broker;
+        this.conditions = conditions;
         this.term = term;
         this.name = term.replica().topic();
         this.target = target;
@@ -49,7 +52,7 @@ final class ConditionReporter {
     }
 
     void failed(String reason) {
-        broker.schedules().put(name, ScheduleCondition.failed(delivered, reason));
+        conditions.put(name, ScheduleCondition.failed(delivered, reason));
     }
 
     /** Publishes the condition, unless the last one is recent. */
@@ -70,17 +73,16 @@ final class ConditionReporter {
         long backlog = isLoaded && overdueMs >= ScheduleCondition.BACKLOG_AGE_MS
                 ? schedule.dueCount(time.latestMs(), ScheduleCondition.MAX_BACKLOG)
                 : 0;
-        broker.schedules()
-                .put(
-                        name,
-                        new ScheduleCondition(
-                                schedule.waitingCount(),
-                                schedule.refusedCount(),
-                                delivered,
-                                overdueMs,
-                                backlog,
-                                false,
-                                obstacle(log, time)));
+        conditions.put(
+                name,
+                new ScheduleCondition(
+                        schedule.waitingCount(),
+                        schedule.refusedCount(),
+                        delivered,
+                        overdueMs,
+                        backlog,
+                        false,
+                        obstacle(log, time)));
         // Counted from here, so that a slow report leaves time for deliveries.
         publishedMs = elapsedMs();
     }

@@ -10,6 +10,7 @@ import io.barnabas.metadata.ProducerIds;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.delay.rules.Delivery;
 import io.barnabas.net.feature.delay.rules.Dispatcher;
@@ -52,7 +53,12 @@ final class Scheduler {
     private static final int MAX_QUESTIONS = 64;
 
     /** The parts that all schedulers of a node share. */
-    record Shared(Broker broker, ProducerIds producerIds, Path directory, RocksStore.Memory memory) {}
+    record Shared(
+            Broker broker,
+            Map<String, ScheduleCondition> conditions,
+            ProducerIds producerIds,
+            Path directory,
+            RocksStore.Memory memory) {}
 
     /** @param offset the offset below which the log must be applied, so that the answer has what was acknowledged before */
     private record Question(long offset, Function<Schedule, Listing> query, CompletableFuture<Listing> answer) {}
@@ -79,7 +85,7 @@ final class Scheduler {
         this.term = term;
         this.name = term.replica().topic();
         this.target = new Target(shared.broker(), term.targetId(), this::isActive);
-        this.reporter = new ConditionReporter(shared.broker(), term, target);
+        this.reporter = new ConditionReporter(shared.broker(), shared.conditions(), term, target);
         this.thread = Thread.ofVirtual().name("scheduler-" + name).unstarted(this::run);
     }
 
@@ -140,7 +146,7 @@ final class Scheduler {
         } finally {
             isStopped = true;
             watch.close();
-            shared.broker().schedules().remove(name);
+            shared.conditions().remove(name);
         }
     }
 

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.delay.rules.Listing;
 import io.barnabas.net.feature.delay.rules.Place;
@@ -33,6 +34,7 @@ public final class Schedulers implements AutoCloseable {
     private static final long POLL_MS = 200;
 
     private final Broker broker;
+    private final Map<String, ScheduleCondition> conditions;
     private final Path directory;
     private final ProducerIds producerIds;
     private final Map<UUID, Scheduler> running = new ConcurrentHashMap<>();
@@ -42,7 +44,8 @@ public final class Schedulers implements AutoCloseable {
     private volatile boolean isClosed;
 
     /** @param directory holds the indexes, and nothing that is needed after a restart */
-    public Schedulers(Broker broker, Path directory) {
+    public Schedulers(Broker broker, Map<String, ScheduleCondition> conditions, Path directory) {
+        this.conditions = conditions;
         this.broker = broker;
         this.directory = directory;
         this.producerIds = new ProducerIds(broker.quorum(), broker.nodeId());
@@ -93,9 +96,9 @@ public final class Schedulers implements AutoCloseable {
     }
 
     private void supervise() {
-        UnopenedSchedules unopened = new UnopenedSchedules(broker);
+        UnopenedSchedules unopened = new UnopenedSchedules(broker, conditions);
         try (RocksStore.Memory memory = new RocksStore.Memory()) {
-            Scheduler.Shared shared = new Scheduler.Shared(broker, producerIds, directory, memory);
+            Scheduler.Shared shared = new Scheduler.Shared(broker, conditions, producerIds, directory, memory);
             while (goesOn()) {
                 scheduleTopics(broker.quorum().image())
                         .filter(topic -> !isClosed && !running.containsKey(topic.id()))

@@ -6,7 +6,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.ScheduleTopics;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.config.Follows;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -47,7 +47,7 @@ record Term(PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId,
     }
 
     static boolean isCopy(TopicInfo topic) {
-        return !topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "").isEmpty();
+        return Follows.of(topic.configs()).isSet();
     }
 
     boolean isCurrent(Broker broker) {

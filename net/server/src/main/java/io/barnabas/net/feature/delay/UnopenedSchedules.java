@@ -14,10 +14,12 @@ import java.util.stream.Stream;
 final class UnopenedSchedules {
 
     private final Broker broker;
+    private final Map<String, ScheduleCondition> conditions;
     private Map<String, ScheduleCondition> reported = Map.of();
 
-    UnopenedSchedules(Broker broker) {
+    UnopenedSchedules(Broker broker, Map<String, ScheduleCondition> conditions) {
         this.broker = broker;
+        this.conditions = conditions;
     }
 
     /** Replaces the last report by one about these schedule topics. */
@@ -31,10 +33,10 @@ final class UnopenedSchedules {
                         .ifPresent(obstacle -> unopened.put(schedule.name(), ScheduleCondition.failed(0, obstacle))));
         reported.forEach((name, condition) -> {
             if (!unopened.containsKey(name)) {
-                broker.schedules().remove(name, condition);
+                conditions.remove(name, condition);
             }
         });
-        broker.schedules().putAll(unopened);
+        conditions.putAll(unopened);
         reported = unopened;
     }
 

@@ -14,8 +14,8 @@ import io.barnabas.net.broker.Peers.Visitor;
 import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.RestoreMark;
-import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.find.rules.Cursor;
 import io.barnabas.net.feature.find.rules.FindQuestion;
 import io.barnabas.net.feature.find.rules.FindQuestion.LeaderPart;
@@ -114,8 +114,8 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
                     ? AdminException.notFound("there is no topic '" + name + "'")
                     : AdminException.unavailable(unconfirmed);
         }
-        String follows = topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "");
-        if (RestoreMark.parse(follows).isPresent()) {
+        Follows follows = Follows.of(topic.configs());
+        if (follows instanceof RestoreMark) {
             throw AdminException.unavailable("topic '" + name
                     + "' is being restored, and its newest records may be missing until the restore finishes");
         } else if (image.links()
@@ -126,7 +126,7 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
                     + "' is being reversed, and may still remove records; search the primary cluster");
         }
         Findings findings = search(context, request, topic);
-        if (!follows.isBlank()) {
+        if (follows.isSet()) {
             findings = findings.withNote("Topic '" + name
                     + "' is a read-only copy; the primary cluster may have newer or different records.");
         }

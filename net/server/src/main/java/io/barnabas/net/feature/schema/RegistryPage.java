@@ -7,6 +7,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.http.OtherNodes;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
+import io.barnabas.net.broker.http.RegistryRoute;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.proto.PageAnswer;
@@ -29,10 +30,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class RegistryPage implements Page {
     /** The registry's place on {@code http.listener}; at {@code schema.registry.listener} it has no prefix. */
-    public static final String PATH = "/schema-registry";
-
     private static final Logger CHANGES = LoggerFactory.getLogger("io.barnabas.audit.changes");
-    private static final String TYPE = "application/vnd.schemaregistry.v1+json";
+
+    private static final String TYPE = RegistryRoute.TYPE;
     private static final String PLAIN_TYPE = "application/json";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(5);
@@ -52,11 +52,6 @@ public final class RegistryPage implements Page {
         this.broker = broker;
         this.registry = registry;
         this.control = control;
-    }
-
-    /** Returns an error of the HTTP server in the form of the registry's. */
-    public static Reply refusal(int status, String message) {
-        return reply(status, TYPE, RegistryException.json(status, message).toString());
     }
 
     @Override
@@ -116,6 +111,7 @@ public final class RegistryPage implements Page {
     }
 
     /** Answers a request that another node forwards; that node tries again if need be. */
+    @Override
     public Reply answerForwarded(PageRequest visit) throws InterruptedException {
         try {
             return attempt(visit, false) instanceof SchemaRegistry.Outcome.Answered(RegistryApi.Response done)

@@ -16,7 +16,7 @@ import io.barnabas.net.broker.recordio.InternalTopic;
 import io.barnabas.net.broker.recordio.TopicView;
 import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.common.config.DrainMark;
-import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.schema.cache.ParserCache;
 import io.barnabas.net.schema.rules.LastingAnswers;
 import io.barnabas.net.schema.rules.Parsers;
@@ -238,7 +238,8 @@ public final class SchemaRegistry {
                             : RegistryError.NO_LEADER)
                     .because("The registry cannot write: " + Causes.message(e));
         }
-        if (!TopicConfigs.FOLLOWS.in(topic.configs()).isEmpty()) {
+        Follows follows = Follows.of(topic.configs());
+        if (follows.isSet()) {
             String command = broker.quorum()
                     .image()
                     .links()
@@ -246,10 +247,10 @@ public final class SchemaRegistry {
                     .map(link -> "link failover " + link.name())
                     .orElse("follow --finish");
             throw RegistryError.NOT_PERMITTED.because(
-                    DrainMark.refusal(TOPIC.name(), TopicConfigs.FOLLOWS.in(topic.configs()))
-                            .map(reason -> "The registry is read-only: " + reason + ".")
-                            .orElse("The registry is read-only while " + TOPIC.name()
-                                    + " follows another cluster; 'barnabas " + command + "' ends that."));
+                    follows instanceof DrainMark drain
+                            ? "The registry is read-only: " + drain.refusal(TOPIC.name()) + "."
+                            : "The registry is read-only while " + TOPIC.name() + " follows another cluster; 'barnabas "
+                                    + command + "' ends that.");
         }
         return topic;
     }

@@ -1,7 +1,4 @@
-/**
- * Share groups on the leaders of the partitions that they read (KIP-932): which member holds which records and until when,
- * and the state that is written at the groups' coordinators.
- */
+/** Share groups (KIP-932), which read a topic as a queue. Start at {@link io.barnabas.net.feature.share.ShareFeature}. */
 @NullMarked
 package io.barnabas.net.feature.share;
 

@@ -17,9 +17,9 @@ public final class PushTelemetryHandler implements ApiHandler<PushTelemetryReque
     private final Broker broker;
     private final ClientReports reports;
 
-    public PushTelemetryHandler(Broker broker) {
+    public PushTelemetryHandler(Broker broker, ClientReports reports) {
         this.broker = broker;
-        this.reports = broker.reports();
+        this.reports = reports;
     }
 
     @Override

@@ -37,8 +37,7 @@ public final class StorageMetrics {
     }
 
     /** Returns the metrics; none when the cluster has no {@code storage.url}. */
-    public static List<MetricSnapshot> of(Broker broker, boolean byPartition) {
-        Optional<StorageCondition> node = broker.storage();
+    public static List<MetricSnapshot> of(Broker broker, Optional<StorageCondition> node, boolean byPartition) {
         if (node.isEmpty()) {
             return List.of();
         }

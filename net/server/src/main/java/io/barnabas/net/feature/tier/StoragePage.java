@@ -41,9 +41,11 @@ public final class StoragePage implements Page {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final Broker broker;
+    private final StorageConditions conditions;
     private final AccessControl control;
 
-    public StoragePage(Broker broker, AccessControl control) {
+    public StoragePage(Broker broker, StorageConditions conditions, AccessControl control) {
+        this.conditions = conditions;
         this.broker = broker;
         this.control = control;
     }
@@ -55,7 +57,7 @@ public final class StoragePage implements Page {
         }
         Optional<String> topic = visit.query("topic");
         DescribeLogDirsRequestData request = request(topic);
-        Optional<String> url = broker.storage().map(StorageCondition::url);
+        Optional<String> url = conditions.now().map(StorageCondition::url);
         Map<Integer, CompletableFuture<ApiMessage>> asked = new TreeMap<>();
         for (NodeInfo node : broker.quorum().image().nodes().values()) {
             if (url.isPresent() && !node.fenced()) {

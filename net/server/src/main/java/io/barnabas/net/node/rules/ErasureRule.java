@@ -10,7 +10,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.RemovedRecords;
 import io.barnabas.metadata.rules.image.ReplicaName;
-import io.barnabas.net.feature.copy.link.status.rules.MirroredBackRule;
+import io.barnabas.net.common.rules.MirroredBackLogs;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,7 +63,7 @@ public final class ErasureRule {
      */
     public static Optional<Reason> reasonToKeep(SetAsideLog log, LeaderReport report, MetadataImage image, long nowMs) {
         if (log.reason() != Reason.UNCONFIRMED) {
-            return MirroredBackRule.covers(image, log) ? Optional.empty() : Optional.of(log.reason());
+            return MirroredBackLogs.covers(image, log) ? Optional.empty() : Optional.of(log.reason());
         }
         PartitionInfo partition = image.partitionOf(log.partitionId()).orElse(null);
         if (partition == null) {

@@ -20,7 +20,6 @@ import io.barnabas.net.broker.connection.testing.FakeHost;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
 import io.barnabas.net.broker.connection.testing.NoPeers;
 import io.barnabas.net.common.config.NodeKeys;
-import io.barnabas.net.feature.telemetry.ClientReports;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,6 @@ public final class ControlledCluster implements Broker {
     private final RecordMemory recordMemory = RecordMemory.of(512 << 20, DecompressionBudget.alone());
     private final FakeQuorum quorum = new FakeQuorum();
     private final TopicTraffic traffic = new TopicTraffic();
-    private final ClientReports reports = new ClientReports();
     private final FakeGroups groups = new FakeGroups(quorum);
     private final FakeHost host = new FakeHost(NODE_ID, DIRECTORY);
     private final BrokerSettings settings;
@@ -173,11 +171,6 @@ public final class ControlledCluster implements Broker {
     }
 
     @Override
-    public ClientReports reports() {
-        return reports;
-    }
-
-    @Override
     public Peers peers() {
         return peers;
     }
@@ -223,10 +216,5 @@ public final class ControlledCluster implements Broker {
     @Override
     public BrokerSettings settings() {
         return settings;
-    }
-
-    @Override
-    public Optional<String> tlsError(String listener, Map<String, String> settings) {
-        return Optional.of("no listener has TLS");
     }
 }

@@ -13,12 +13,10 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.ServedBroker;
-import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.Mechanisms;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.feature.balance.BalancePage;
-import io.barnabas.net.feature.balance.Balancer;
 import io.barnabas.net.feature.console.AclCheckPage;
 import io.barnabas.net.feature.console.History;
 import io.barnabas.net.feature.console.KafkaPage;
@@ -27,11 +25,11 @@ import io.barnabas.net.feature.console.NodePage;
 import io.barnabas.net.feature.console.RecordsPage;
 import io.barnabas.net.feature.console.TopicsPage;
 import io.barnabas.net.feature.copy.link.LinksPage;
-import io.barnabas.net.feature.schema.SchemaRegistry;
 import io.barnabas.net.feature.share.page.DeadLettersPage;
 import io.barnabas.net.feature.share.page.QueuePage;
 import io.barnabas.net.feature.telemetry.ClientsPage;
 import io.barnabas.net.feature.tier.StoragePage;
+import io.barnabas.net.node.NodeServices;
 import io.barnabas.net.tls.Authority;
 import io.barnabas.net.tls.Certificates;
 import java.io.IOException;
@@ -116,23 +114,21 @@ class RouterTest {
         Authority.Issued own = Authority.create("cluster").own();
         Certificates certificates = new Certificates();
         certificates.add(Certificates.in(Files.writeString(directory.resolve("ca.pem"), own.key() + own.chain())));
-        NodeMetrics metrics = new NodeMetrics(
+        NodeServices.Options plain = NodeServices.Options.plain();
+        NodeServices services = new NodeServices(
                 broker,
-                new Balancer(broker),
-                served.latencies(),
-                Map.of("PLAINTEXT", served::connections),
-                certificates,
-                true);
+                new NodeServices.Options(
+                        control,
+                        new ClientQuotas(
+                                () -> broker.quorum().image().security().quotas(), 1),
+                        logins,
+                        plain.tls(),
+                        plain.storage(),
+                        plain.schedules(),
+                        new NodeServices.Monitoring(
+                                Map.of("PLAINTEXT", served::connections), certificates, served.latencies(), true)));
         HttpListener bound = HttpListener.bind("127.0.0.1", 0, Optional.empty(), () -> "the node starts");
-        bound.open(Router.of(
-                broker,
-                Optional::empty,
-                metrics,
-                control,
-                new ClientQuotas(() -> broker.quorum().image().security().quotas(), 1),
-                new SchemaRegistry(broker),
-                logins,
-                List.of("barnabas.example.org")));
+        bound.open(services.pages(Optional::empty, List.of("barnabas.example.org")));
         return bound;
     }
 

@@ -16,13 +16,13 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.connection.RequestLatencies;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
+import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.broker.security.access.AccessControl;
-import io.barnabas.net.feature.balance.Balancer;
 import io.barnabas.net.tls.Certificates;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -63,7 +63,8 @@ class AdministrationPagesTest {
                 () -> broker.quorum().image().security().rules());
         nodes = new NodePage(
                 broker,
-                new NodeMetrics(broker, new Balancer(broker), latencies, Map.of(), new Certificates(), true),
+                new NodeMetrics(
+                        broker, new HealthCheck(broker), List.of(), latencies, Map.of(), new Certificates(), true),
                 control);
         check = new AclCheckPage(control);
         settings = new SettingCheckPage(broker, control);

@@ -9,8 +9,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.feature.balance.SettingsInForce;
-import io.barnabas.net.feature.balance.rules.BalanceSettings;
+import io.barnabas.net.common.config.BalanceKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +34,7 @@ final class ManualVotes {
         if (!image.has(FeatureLevels.Feature.BALANCING)) {
             return quorum.addVoter(node);
         }
-        boolean mayBeAutomatic = SettingsInForce.of(broker).mode().includes(BalanceSettings.Mode.HEAL)
+        boolean mayBeAutomatic = BalanceKeys.heals(broker.nodeSettings().inForce())
                 && !NodeOverrides.of(image, node).containsKey(NodeOverrides.MAY_VOTE);
         return quorum.addVoter(node).thenCompose(result -> {
             boolean isRefused = result instanceof CommandResult.Refused refused

@@ -26,18 +26,18 @@ import org.apache.kafka.common.protocol.Errors;
 public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData, AlterConfigsResponseData> {
 
     private final Broker broker;
-    private final Decommissioner balancer;
+    private final NodeChecks checks;
 
-    public AlterConfigsHandler(Broker broker, Decommissioner balancer) {
+    public AlterConfigsHandler(Broker broker, NodeChecks checks) {
         this.broker = broker;
-        this.balancer = balancer;
+        this.checks = checks;
     }
 
     @Override
     public CompletionStage<AlterConfigsResponseData> handle(RequestContext context, AlterConfigsRequestData request) {
         AlterConfigsResponseData response = new AlterConfigsResponseData();
         List<CompletableFuture<?>> pending = new ArrayList<>();
-        ConfigChanges changes = new ConfigChanges(broker, balancer, context);
+        ConfigChanges changes = new ConfigChanges(broker, checks, context);
         request.resources().forEach(resource -> changes.named(resource.resourceType(), resource.resourceName()));
         for (AlterConfigsResource resource : request.resources()) {
             AlterConfigsResourceResponse answer = new AlterConfigsResourceResponse()

@@ -58,7 +58,7 @@ final class ConfigChanges {
 
     private final Broker broker;
     private final EventLoop eventLoop;
-    private final Decommissioner balancer;
+    private final NodeChecks checks;
     private final Access access;
     private final Proposals proposals;
     /** How many times the request names each resource. */
@@ -66,8 +66,8 @@ final class ConfigChanges {
     /** Completes when this node has caught up with the metadata quorum; begun by the first topic that is unknown here. */
     private Optional<CompletableFuture<Proposals.Answer>> caughtUp = Optional.empty();
 
-    ConfigChanges(Broker broker, Decommissioner balancer, RequestContext context) {
-        this.balancer = balancer;
+    ConfigChanges(Broker broker, NodeChecks checks, RequestContext context) {
+        this.checks = checks;
         this.access = context.access();
         this.eventLoop = context.eventLoop();
         this.broker = broker;
@@ -327,7 +327,8 @@ final class ConfigChanges {
         }
         Map<String, String> others = new HashMap<>(change.set());
         others.remove(NodeOverrides.DECOMMISSIONED);
-        return balancer.decommission(node, validateOnly)
+        return checks.decommissioner()
+                .decommission(node, validateOnly)
                 .handle((_, failure) -> failure == null
                         ? proposeForNodes(
                                 new MetadataCommand.AlterConfigs(change.resource(), others, change.unset()),
@@ -382,7 +383,7 @@ final class ConfigChanges {
         }
         return CompletableFuture.supplyAsync(
                 () -> listeners.stream()
-                        .flatMap(listener -> broker.tlsError(listener, after.inForce()).stream())
+                        .flatMap(listener -> checks.tls().error(listener, after.inForce()).stream())
                         .findFirst(),
                 Thread::startVirtualThread);
     }

@@ -33,11 +33,11 @@ public final class IncrementalAlterConfigsHandler
         implements ApiHandler<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData> {
 
     private final Broker broker;
-    private final Decommissioner balancer;
+    private final NodeChecks checks;
 
-    public IncrementalAlterConfigsHandler(Broker broker, Decommissioner balancer) {
+    public IncrementalAlterConfigsHandler(Broker broker, NodeChecks checks) {
         this.broker = broker;
-        this.balancer = balancer;
+        this.checks = checks;
     }
 
     @Override
@@ -45,7 +45,7 @@ public final class IncrementalAlterConfigsHandler
             RequestContext context, IncrementalAlterConfigsRequestData request) {
         IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
         List<CompletableFuture<?>> pending = new ArrayList<>();
-        ConfigChanges changes = new ConfigChanges(broker, balancer, context);
+        ConfigChanges changes = new ConfigChanges(broker, checks, context);
         request.resources().forEach(resource -> changes.named(resource.resourceType(), resource.resourceName()));
         for (AlterConfigsResource resource : request.resources()) {
             AlterConfigsResourceResponse answer = new AlterConfigsResourceResponse()

@@ -13,6 +13,7 @@ import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.TopicConfigs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -121,8 +122,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
 
     /** Only its leader knows which records of a schedule topic are still needed. A copy is trimmed as its original is. */
     private static boolean holdsWaitingRecords(TopicInfo topic) {
-        return ScheduleTopics.isSchedule(topic)
-                && TopicConfigs.FOLLOWS.in(topic.configs()).isEmpty();
+        return ScheduleTopics.isSchedule(topic) && !Follows.of(topic.configs()).isSet();
     }
 
     /** Whether the topic deletes old records. A log that is only compacted keeps the newest record of each key for good. */

@@ -6,13 +6,12 @@ import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.log.ProducerContext;
 import io.barnabas.log.ReadOutcome;
+import io.barnabas.log.RecordValidator;
 import io.barnabas.log.rules.BatchHeader;
-import io.barnabas.metadata.rules.MirrorTopicRules;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
-import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.transaction.TransactionPartition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
@@ -23,15 +22,9 @@ import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.DropConnectionException;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.common.config.DrainMark;
-import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.feature.copy.batch.CopiedBatches;
-import io.barnabas.net.feature.delay.intake.ScheduleIntake;
-import io.barnabas.net.feature.schema.SchemaValidation;
 import io.barnabas.net.frame.HeldMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -67,16 +60,16 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
     private static final long NO_APPEND_TIME = -1;
 
     private final Broker broker;
-    private final SchemaValidation schemas;
+    private final BatchIntake intake;
     private final Partitions partitions;
-    private final TransactionVerifier entrance;
+    private final TransactionVerifier transactions;
     private final TurnedAwayBatches turnedAway = new TurnedAwayBatches(System::nanoTime);
 
-    public ProduceHandler(Broker broker, SchemaValidation schemas) {
-        this.schemas = schemas;
+    public ProduceHandler(Broker broker, BatchIntake intake) {
+        this.intake = intake;
         this.broker = broker;
         this.partitions = new Partitions(broker);
-        this.entrance = new TransactionVerifier(broker.transactions());
+        this.transactions = new TransactionVerifier(broker.transactions());
     }
 
     @Override
@@ -93,7 +86,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                         .setBaseOffset(NO_OFFSET)
                         .setLogStartOffset(NO_OFFSET);
                 answers.partitionResponses().add(answer);
-                append(context, request, topic, data, answer, pending);
+                take(new Incoming(context, request, topic, data, header(data), answer, pending));
             }
         }
         CompletableFuture<Void> appended = pending.whenAnswered(context.eventLoop());
@@ -147,56 +140,93 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
         return null;
     }
 
-    private static boolean isCopy(TopicInfo topic) {
-        return !topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "").isEmpty();
-    }
-
-    /** Returns the message for all clients of a topic that a link owns, or that a standby has closed for its failover. */
-    private Optional<String> linkRefusal(TopicInfo topic) {
-        String follows = topic.configs().getOrDefault(TopicConfigs.FOLLOWS.name(), "");
-        return follows.isEmpty()
-                ? Optional.empty()
-                : DrainMark.refusal(topic.name(), follows)
-                        .or(() ->
-                                MirrorTopicRules.ownershipError(broker.quorum().image(), topic, "write to it"));
-    }
-
-    private void append(
+    /** The records of a request for one partition, and the place for their answer. */
+    private record Incoming(
             RequestContext context,
             ProduceRequestData request,
             TopicProduceData topic,
             PartitionProduceData data,
+            Optional<BatchHeader> header,
             PartitionProduceResponse answer,
             PendingProduce pending) {
-        Optional<BatchHeader> header = header(data);
-        BatchHeader sent = header.filter(BatchHeader::isIdempotent).orElse(null);
-        Partitions.Lookup.Led led = leaderFor(context, request, topic, data, header, answer);
-        if (led == null) {
-            if (sent != null) {
-                remember(writer(topic, data, sent), sent, answer);
-            }
+
+        ByteBuffer bytes() {
+            return ((MemoryRecords) data.records()).buffer();
+        }
+
+        Acks acks() {
+            return request.acks() == -1 ? Acks.MAJORITY : Acks.LEADER;
+        }
+    }
+
+    /** Hands batches to a replica, which holds on to the memory until it has written them. */
+    private interface Submission {
+        CompletableFuture<AppendOutcome> submit(ProducerContext producer, HeldMemory held);
+    }
+
+    /** Checks the request, and finds the partition's leader. */
+    private void take(Incoming in) {
+        if (in.request().acks() < -1 || in.request().acks() > 1) {
+            refuse(in, Errors.INVALID_REQUIRED_ACKS, "acks must be 0, 1 or -1 (all)");
             return;
         }
-        ByteBuffer batch = ((MemoryRecords) data.records()).buffer();
-        List<ByteBuffer> copied = isCopy(led.topic()) ? each(batch) : List.of();
+        if (!(in.data().records() instanceof MemoryRecords records) || records.sizeInBytes() == 0) {
+            refuse(in, Errors.INVALID_RECORD, "a partition without a batch");
+            return;
+        }
+        switch (partitions.leader(
+                in.context().access(),
+                Operation.WRITE,
+                in.topic().topicId(),
+                in.topic().name(),
+                in.data().index(),
+                -1)) {
+            case Partitions.Lookup.Not not -> {
+                hint(in.context(), in.answer(), not.leader());
+                refuse(in, not.error(), null);
+            }
+            case Partitions.Lookup.View _ -> refuse(in, Errors.INVALID_TOPIC_EXCEPTION, OffsetsTopic.READ_ONLY);
+            case Partitions.Lookup.Led led -> admit(in, led);
+        }
+    }
+
+    /** Asks the intake how the topic takes the bytes. */
+    private void admit(Incoming in, Partitions.Lookup.Led led) {
+        switch (intake.decide(led.topic(), led.replica(), in.bytes())) {
+            case BatchIntake.Refuse refusal -> refuse(in, refusal.error(), refusal.message());
+            case BatchIntake.Append _, BatchIntake.Copy _
+            when lacksTransactionalId(in) ->
+                refuse(in, Errors.INVALID_TXN_STATE, "a transactional batch without a transactional id");
+            case BatchIntake.Append(RecordValidator validator) ->
+                append(
+                        in,
+                        led,
+                        in.header().map(BatchHeader::recordCount).orElse(0),
+                        (producer, held) -> led.replica()
+                                .append(in.bytes(), in.acks(), producer, validator, held.another()::giveBack));
+            case BatchIntake.Copy(List<ByteBuffer> batches) ->
+                append(
+                        in,
+                        led,
+                        batches.stream().mapToInt(ProduceHandler::recordCount).sum(),
+                        (_, held) -> copy(led, batches, in.acks(), held));
+        }
+    }
+
+    private static boolean lacksTransactionalId(Incoming in) {
+        return in.request().transactionalId() == null
+                && in.header().filter(BatchHeader::isTransactional).isPresent();
+    }
+
+    /** Submits the batches, and fills in the answer when they have an outcome. */
+    private void append(Incoming in, Partitions.Lookup.Led led, int count, Submission submission) {
         TopicTraffic.Counts counts = broker.traffic().of(led.topic().name());
-        int bytes = batch.remaining();
-        int count = copied.isEmpty()
-                ? header.map(BatchHeader::recordCount).orElse(0)
-                : copied.stream().mapToInt(ProduceHandler::recordCount).sum();
-        SentBatch idempotent = sent == null
-                ? null
-                : new SentBatch(
-                        entrance,
-                        turnedAway,
-                        writer(topic, data, sent),
-                        sent,
-                        new TransactionPartition(led.topic().id(), led.replica().partition()),
-                        request.transactionalId(),
-                        context.apiVersion() < FIRST_VERSION_THAT_ADDS_PARTITIONS,
-                        answer,
-                        context.eventLoop());
-        PendingProduce.Append append = pending.add(led.replica(), outcome -> {
+        int bytes = in.bytes().remaining();
+        SentBatch idempotent = in.header()
+                .filter(BatchHeader::isIdempotent)
+                .map(sent -> sentBatch(in, led, sent))
+                .orElse(null);
+        PendingProduce.Append append = in.pending().add(led.replica(), outcome -> {
             if (outcome instanceof AppendOutcome.Appended) {
                 counts.written(bytes, count);
                 broker.traffic().partitions().written(led.replica().partitionId(), bytes, count);
@@ -204,24 +234,15 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                 counts.refused();
                 broker.traffic().failing().refused(led.replica(), refused);
             }
-            fill(context, led, answer, outcome, pending);
+            fill(in.context(), led, in.answer(), outcome, in.pending());
             if (idempotent != null) {
-                remember(idempotent.writer(), idempotent.header(), answer);
+                remember(idempotent.writer(), idempotent.header(), in.answer());
             }
         });
         // The client may have its response, and the request may be over, before the last append attempt is made.
-        HeldMemory held = context.memory().another();
-        Acks acks = request.acks() == -1 ? Acks.MAJORITY : Acks.LEADER;
-        ProducerContext producer = idempotent == null ? ProducerContext.NONE : idempotent;
-        (copied.isEmpty()
-                        ? led.replica()
-                                .append(
-                                        batch,
-                                        acks,
-                                        producer,
-                                        ScheduleIntake.validator(broker, schemas, led.topic()),
-                                        held.another()::giveBack)
-                        : copy(led, copied, acks, held))
+        HeldMemory held = in.context().memory().another();
+        submission
+                .submit(idempotent == null ? ProducerContext.NONE : idempotent, held)
                 .whenComplete((outcome, error) -> {
                     held.giveBack();
                     append.end(
@@ -229,40 +250,17 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                 });
     }
 
-    /** Returns the replica that is to append a batch; null when the batch is refused, with the error in the answer. */
-    private Partitions.Lookup.@Nullable Led leaderFor(
-            RequestContext context,
-            ProduceRequestData request,
-            TopicProduceData topic,
-            PartitionProduceData data,
-            Optional<BatchHeader> header,
-            PartitionProduceResponse answer) {
-        if (request.acks() < -1 || request.acks() > 1) {
-            return refuse(answer, Errors.INVALID_REQUIRED_ACKS, "acks must be 0, 1 or -1 (all)");
-        }
-        if (!(data.records() instanceof MemoryRecords records) || records.sizeInBytes() == 0) {
-            return refuse(answer, Errors.INVALID_RECORD, "a partition without a batch");
-        }
-        return switch (partitions.leader(
-                context.access(), Operation.WRITE, topic.topicId(), topic.name(), data.index(), -1)) {
-            case Partitions.Lookup.Not not -> {
-                hint(context, answer, not.leader());
-                yield refuse(answer, not.error(), null);
-            }
-            case Partitions.Lookup.View _ -> refuse(answer, Errors.INVALID_TOPIC_EXCEPTION, OffsetsTopic.READ_ONLY);
-            // Decided by the metadata alone, so that a drain can tell from the topic's settings that this node refuses.
-            case Partitions.Lookup.Led led
-            when linkRefusal(led.topic()).isPresent() ->
-                refuse(answer, Errors.INVALID_RECORD, linkRefusal(led.topic()).orElseThrow());
-            // The topic was just opened for clients, and its replica has yet to apply that. Clients retry this error.
-            case Partitions.Lookup.Led led
-            when led.replica().isCopy() && !isCopy(led.topic()) -> refuse(answer, Errors.NOT_LEADER_OR_FOLLOWER, null);
-            case Partitions.Lookup.Led led ->
-                request.transactionalId() == null
-                                && header.filter(BatchHeader::isTransactional).isPresent()
-                        ? refuse(answer, Errors.INVALID_TXN_STATE, "a transactional batch without a transactional id")
-                        : led;
-        };
+    private SentBatch sentBatch(Incoming in, Partitions.Lookup.Led led, BatchHeader sent) {
+        return new SentBatch(
+                transactions,
+                turnedAway,
+                writer(in.topic(), in.data(), sent),
+                sent,
+                new TransactionPartition(led.topic().id(), led.replica().partition()),
+                in.request().transactionalId(),
+                in.context().apiVersion() < FIRST_VERSION_THAT_ADDS_PARTITIONS,
+                in.answer(),
+                in.context().eventLoop());
     }
 
     private static int recordCount(ByteBuffer batch) {
@@ -284,26 +282,11 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
                 .orElseThrow();
     }
 
-    /**
-     * Splits the bytes into batches by the sizes in their headers. When a size is wrong, or there are too many batches, the
-     * rest is returned as one more.
-     */
-    private static List<ByteBuffer> each(ByteBuffer batches) {
-        List<ByteBuffer> each = new ArrayList<>();
-        int end = batches.limit();
-        for (int at = batches.position(); at < end; at += each.getLast().remaining()) {
-            int size = end - at < BatchHeader.SIZE || each.size() == CopiedBatches.MOST
-                    ? 0
-                    : BatchHeader.parse(batches, at).sizeInBytes();
-            each.add(batches.slice(at, size < BatchHeader.SIZE ? end - at : Math.min(size, end - at)));
-        }
-        return each;
-    }
-
-    private static Partitions.Lookup.@Nullable Led refuse(
-            PartitionProduceResponse answer, Errors error, @Nullable String message) {
-        answer.setErrorCode(error.code()).setErrorMessage(message);
-        return null;
+    private void refuse(Incoming in, Errors error, @Nullable String message) {
+        in.answer().setErrorCode(error.code()).setErrorMessage(message);
+        in.header()
+                .filter(BatchHeader::isIdempotent)
+                .ifPresent(sent -> remember(writer(in.topic(), in.data(), sent), sent, in.answer()));
     }
 
     /**

@@ -4,7 +4,6 @@ import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.directory.ReplicaMoveStatus;
-import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.admin.report.HeldReplica;
 import io.barnabas.net.admin.report.RemoteCondition;
 import io.barnabas.net.admin.report.ReplicaCondition;
@@ -42,7 +41,16 @@ public final class DescribeLogDirsHandler
 
     private final Broker broker;
 
-    public DescribeLogDirsHandler(Broker broker) {
+    private final List<Addition> additions;
+
+    /** Adds the condition of a feature to a response that describes the replicas already. */
+    @FunctionalInterface
+    public interface Addition {
+        void addTo(DescribeLogDirsResponseData response, int version);
+    }
+
+    public DescribeLogDirsHandler(Broker broker, List<Addition> additions) {
+        this.additions = additions;
         this.broker = broker;
     }
 
@@ -99,9 +107,9 @@ public final class DescribeLogDirsHandler
         }
         DescribeLogDirsResponseData response = new DescribeLogDirsResponseData();
         response.results().addAll(results.values());
-        broker.storage().ifPresent(storage -> storage.addTo(response, context.apiVersion()));
+        additions.forEach(addition -> addition.addTo(response, context.apiVersion()));
         NodeReports.complete(response, unplaced, context.apiVersion());
-        DeadLetterCondition.addTo(response, broker.deadLetters(), context.apiVersion());
+
         SetAsideSummary.of(SetAsideRequests.reported(broker)).addTo(response, context.apiVersion());
         NodeReports.addUsages(response, broker.budget().usages(), context.apiVersion());
         return isSurvey
@@ -161,8 +169,7 @@ public final class DescribeLogDirsHandler
                 .addTo(described, version);
         RemoteCondition.of(replica).ifPresent(remote -> remote.addTo(described, version));
         NodeReports.addLeadership(described, replica, broker.traffic().failing(), version);
-        Optional.ofNullable(broker.schedules().get(replica.topic()))
-                .ifPresent(schedule -> schedule.addTo(described, version));
+
         return described;
     }
 

@@ -15,7 +15,7 @@ import io.barnabas.net.admin.message.SetAsideMessages.Query;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminDispatcher;
 import io.barnabas.net.broker.security.access.Access;
-import io.barnabas.net.feature.copy.link.status.rules.MirroredBackRule;
+import io.barnabas.net.common.rules.MirroredBackLogs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
@@ -56,7 +56,7 @@ public final class SetAsideRequests {
         long nowMs = System.currentTimeMillis();
         return broker.partitions().setAside().list().stream()
                 .filter(log -> log.isReported(nowMs)
-                        && !MirroredBackRule.covers(broker.quorum().image(), log))
+                        && !MirroredBackLogs.covers(broker.quorum().image(), log))
                 .toList();
     }
 

@@ -3,9 +3,7 @@ package io.barnabas.net.broker.health.rules;
 import io.barnabas.net.admin.report.StorageCondition;
 import io.barnabas.net.admin.report.StorageReport;
 import io.barnabas.net.broker.health.rules.Finding.Kind;
-import io.barnabas.net.common.config.RestoreMark;
-import io.barnabas.net.feature.delay.ScheduleFindings;
-import io.barnabas.net.feature.share.DeadLetterFindings;
+import io.barnabas.net.common.config.Follows;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -49,8 +47,6 @@ public final class HealthRule {
         SetAsideFindings.inBucket(seen.storage()).ifPresent(findings::add);
         findings.addAll(LimitFindings.of(seen.reports()));
         findings.addAll(RedundancyFindings.of(layout));
-        findings.addAll(ScheduleFindings.of(seen.reports()));
-        findings.addAll(DeadLetterFindings.of(seen.reports()));
         int total = layout.nodes().size();
         return new Verdict(
                         Severity.OK,
@@ -116,7 +112,8 @@ public final class HealthRule {
     private static List<Finding> restores(ClusterLayout layout) {
         Map<String, List<ClusterLayout.Topic>> byAdvice = new TreeMap<>();
         layout.topics()
-                .forEach(topic -> RestoreMark.parse(topic.follows())
+                .forEach(topic -> Follows.parse(topic.follows())
+                        .restore()
                         .ifPresent(mark -> byAdvice.computeIfAbsent(mark.advice(), _ -> new ArrayList<>())
                                 .add(topic)));
         return byAdvice.entrySet().stream()

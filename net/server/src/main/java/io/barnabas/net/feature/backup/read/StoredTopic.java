@@ -1,7 +1,7 @@
 package io.barnabas.net.feature.backup.read;
 
+import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.RestoreMark;
-import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.backup.MetadataBackup;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import java.util.Map;
@@ -38,7 +38,7 @@ public record StoredTopic(BackupEntry.Topic entry, Optional<MetadataBackup> back
     }
 
     public static Optional<RestoreMark> markOf(BackupEntry.Topic entry) {
-        return RestoreMark.parse(entry.settings().get(TopicConfigs.FOLLOWS.name()));
+        return Follows.of(entry.settings()).restore();
     }
 
     /** The settings of all nodes at the time of the backup. Those in {@code node.properties} are not backed up. */

@@ -3,6 +3,7 @@ package io.barnabas.net.feature.copy.link;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.copy.link.failover.Failovers;
 import io.barnabas.net.feature.copy.link.fetch.LinkFetchers;
+import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.reverse.Reverser;
 import io.barnabas.net.feature.copy.link.status.LinkCheckpoints;
 import io.barnabas.net.feature.copy.link.sync.Synchronizer;
@@ -19,21 +20,16 @@ final class LinkParts implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final Reverser reverser;
 
-    private final Synchronizer synchronizer;
     private final Failovers failovers;
 
     /** Starts all parts. */
-    LinkParts(Broker broker) {
+    LinkParts(Broker broker, LinkReporters reporters) {
         LOG.info("node {} is starting its link service", broker.nodeId());
-        reverser = keep(new Reverser(broker));
+        reverser = keep(new Reverser(broker, reporters));
         keep(LinkCheckpoints.start(broker));
-        synchronizer = keep(new Synchronizer(broker));
-        LinkFetchers fetchers = keep(new LinkFetchers(broker));
+        Synchronizer synchronizer = keep(new Synchronizer(broker, reporters));
+        LinkFetchers fetchers = keep(new LinkFetchers(broker, reporters));
         failovers = keep(new Failovers(broker, fetchers::stopped, synchronizer::synchronizeNow));
-    }
-
-    Synchronizer synchronizer() {
-        return synchronizer;
     }
 
     Failovers failovers() {
@@ -45,7 +41,7 @@ final class LinkParts implements AutoCloseable {
     }
 
     /** Has a part closed at the end, before those that were started earlier. */
-    <T extends AutoCloseable> T keep(T part) {
+    private <T extends AutoCloseable> T keep(T part) {
         opened.push(part);
         return part;
     }

@@ -11,7 +11,7 @@ import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordReader;
-import io.barnabas.net.feature.share.ShareStates;
+import io.barnabas.net.feature.share.partition.ShareStates;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import java.io.IOException;
 import java.util.ArrayList;

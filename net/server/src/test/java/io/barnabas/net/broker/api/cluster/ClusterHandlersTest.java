@@ -303,7 +303,7 @@ class ClusterHandlersTest {
         try (FakeBroker broker = new FakeBroker(directory)) {
             broker.createTopic("orders", 2);
             broker.createTopic("other", 1);
-            DescribeLogDirsHandler handler = new DescribeLogDirsHandler(broker);
+            DescribeLogDirsHandler handler = new DescribeLogDirsHandler(broker, List.of());
 
             DescribeLogDirsResult all = logDir(handler, version, null);
             assertThat(all.errorCode()).isEqualTo(Errors.NONE.code());
@@ -375,7 +375,9 @@ class ClusterHandlersTest {
             broker.createTopic("orders", 1);
             broker.partitions().moving(broker.fake("orders", 0).partitionId());
             List<DescribeLogDirsResult> results = caller.call(
-                            new DescribeLogDirsHandler(broker), 4, new DescribeLogDirsRequestData().setTopics(null))
+                            new DescribeLogDirsHandler(broker, List.of()),
+                            4,
+                            new DescribeLogDirsRequestData().setTopics(null))
                     .results();
             assertThat(results)
                     .extracting(result -> Errors.forCode(result.errorCode()))
@@ -393,7 +395,7 @@ class ClusterHandlersTest {
             broker.fake("orders", 1)
                     .append(Requests.batch(3).buffer(), Acks.LEADER)
                     .get(60, TimeUnit.SECONDS);
-            List<DescribeLogDirsPartition> described = logDir(new DescribeLogDirsHandler(broker), 4, null)
+            List<DescribeLogDirsPartition> described = logDir(new DescribeLogDirsHandler(broker, List.of()), 4, null)
                     .topics()
                     .getFirst()
                     .partitions();

@@ -9,8 +9,7 @@ import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.api.ControlledCluster;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.feature.balance.BalanceRequests;
-import io.barnabas.net.feature.balance.Balancer;
+import io.barnabas.net.feature.balance.BalanceFeature;
 import io.barnabas.net.feature.telemetry.GetTelemetrySubscriptionsHandler;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +53,10 @@ class ConfigHandlersTest {
     private final ControlledCluster cluster =
             new ControlledCluster(2, Map.of("log.segment.bytes", "2097152", "log.roll.ms", "604800000"));
     private final DescribeConfigsHandler description = new DescribeConfigsHandler(cluster);
-    private final BalanceRequests balancer = new BalanceRequests(cluster, new Balancer(cluster));
-    private final AlterConfigsHandler replacement = new AlterConfigsHandler(cluster, balancer);
-    private final IncrementalAlterConfigsHandler change = new IncrementalAlterConfigsHandler(cluster, balancer);
+    private final NodeChecks checks =
+            new NodeChecks(new BalanceFeature(cluster)::decommission, NodeChecks.TlsCheck.WITHOUT_TLS);
+    private final AlterConfigsHandler replacement = new AlterConfigsHandler(cluster, checks);
+    private final IncrementalAlterConfigsHandler change = new IncrementalAlterConfigsHandler(cluster, checks);
     private final Caller caller = new Caller();
 
     @BeforeEach
@@ -205,7 +205,7 @@ class ConfigHandlersTest {
         compacting.ledTopic("orders", 1, 1);
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(resource(Type.TOPIC, "orders", op("cleanup.policy", OpType.APPEND, "delete")));
-        caller.call(new IncrementalAlterConfigsHandler(compacting, balancer), 1, request);
+        caller.call(new IncrementalAlterConfigsHandler(compacting, checks), 1, request);
         assertThat(compacting.topic("orders").configs()).isEqualTo(Map.of("cleanup.policy", "compact,delete"));
     }
 

@@ -9,8 +9,7 @@ import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.api.ControlledCluster;
 import io.barnabas.net.broker.api.topic.CreateTopicsHandler;
-import io.barnabas.net.feature.balance.BalanceRequests;
-import io.barnabas.net.feature.balance.Balancer;
+import io.barnabas.net.feature.balance.BalanceFeature;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigResource.Type;
@@ -126,8 +125,8 @@ class DefaultReplicationFactorTest {
         nodes.configs().add(new AlterableConfig().setName(FACTOR).setValue(factor));
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         request.resources().add(nodes);
-        BalanceRequests balancer = new BalanceRequests(cluster, new Balancer(cluster));
-        return caller.call(new IncrementalAlterConfigsHandler(cluster, balancer), 1, request)
+        NodeChecks checks = new NodeChecks(new BalanceFeature(cluster)::decommission, NodeChecks.TlsCheck.WITHOUT_TLS);
+        return caller.call(new IncrementalAlterConfigsHandler(cluster, checks), 1, request)
                 .responses()
                 .getFirst();
     }

@@ -18,7 +18,6 @@ import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.TopicTraffic;
 import io.barnabas.net.broker.Transactions;
 import io.barnabas.net.common.config.TopicConfigs;
-import io.barnabas.net.feature.telemetry.ClientReports;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
@@ -44,7 +43,6 @@ public final class FakeBroker implements Broker, AutoCloseable {
     private final RecordMemory recordMemory = RecordMemory.of(512 << 20, DecompressionBudget.alone());
     private final FakeQuorum quorum = new FakeQuorum();
     private final TopicTraffic traffic = new TopicTraffic();
-    private final ClientReports reports = new ClientReports();
     private final FakeGroups groups = new FakeGroups(quorum);
     private final FakeHost host;
     private final BrokerSettings settings;
@@ -161,11 +159,6 @@ public final class FakeBroker implements Broker, AutoCloseable {
     }
 
     @Override
-    public ClientReports reports() {
-        return reports;
-    }
-
-    @Override
     public Peers peers() {
         return peers;
     }
@@ -226,10 +219,5 @@ public final class FakeBroker implements Broker, AutoCloseable {
         groups.close();
         host.close();
         quorum.close();
-    }
-
-    @Override
-    public Optional<String> tlsError(String listener, Map<String, String> settings) {
-        return Optional.of("no listener has TLS");
     }
 }

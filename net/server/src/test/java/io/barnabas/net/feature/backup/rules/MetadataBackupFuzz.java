@@ -3,6 +3,7 @@ package io.barnabas.net.feature.backup.rules;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.RestoreMark;
 import io.barnabas.net.testing.Cost;
 import java.io.ByteArrayOutputStream;
@@ -56,8 +57,8 @@ public final class MetadataBackupFuzz {
         String text = new String(input, UTF_8);
         BackupName.parse(text)
                 .ifPresent(name -> assertThat(BackupName.parse(name.toString())).contains(name));
-        RestoreMark.parse(text).ifPresent(mark -> {
-            assertThat(RestoreMark.parse(mark.toString())).contains(mark);
+        Follows.parse(text).restore().ifPresent(mark -> {
+            assertThat(Follows.parse(mark.toString()).restore()).contains(mark);
             assertThat(mark.options()).contains(mark.storageId());
         });
     }

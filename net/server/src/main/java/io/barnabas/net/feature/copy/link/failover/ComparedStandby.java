@@ -8,6 +8,7 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.broker.recordio.PartitionReader;
 import io.barnabas.net.broker.recordio.RecordReader.Progress;
 import io.barnabas.net.feature.copy.compare.ComparedCopy;
@@ -186,7 +187,7 @@ final class ComparedStandby implements ComparedCopy {
 
     @Override
     public boolean mayHaveStore() {
-        return broker.storage().isPresent();
+        return StorageLayout.url(broker.quorum().image()).isPresent();
     }
 
     private PartitionReader.Bounds bounds(TopicPartition id) {

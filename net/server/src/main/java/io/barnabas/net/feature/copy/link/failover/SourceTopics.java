@@ -67,7 +67,7 @@ final class SourceTopics implements AutoCloseable {
 
     SourceTopics(Link link, String standbyClusterId) {
         this.link = link;
-        this.mark = DrainMark.of(standbyClusterId, link.id());
+        this.mark = new DrainMark(standbyClusterId, link.id().toString()).toString();
         this.cluster = new ConfiguredCluster(SourceClients.settings(link), SourceClients.TIMEOUT.multipliedBy(2));
         try {
             this.admin = SourceClients.admin(link);

@@ -6,6 +6,7 @@ import io.barnabas.metadata.rules.image.Links;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.MetadataBarrier;
+import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,13 +51,11 @@ public final class LinkFetchers implements AutoCloseable {
     private final MetadataQuorum.Subscription subscription;
     private boolean isClosed;
 
-    public LinkFetchers(Broker broker) {
+    public LinkFetchers(Broker broker, LinkReporters reporters) {
         this.broker = broker;
         this.shared = new LocalCopy.Shared(broker, new MetadataBarrier(broker.quorum()), reads);
-        broker.linkReporters()
-                .reportPartitionsWith(name -> Optional.ofNullable(fetches.get(name))
-                        .map(LinkFetch::reports)
-                        .orElse(List.of()));
+        reporters.reportPartitionsWith(name ->
+                Optional.ofNullable(fetches.get(name)).map(LinkFetch::reports).orElse(List.of()));
         broker.partitions().onElected(replica -> {
             if (replica.isCopy()) {
                 schedule();

@@ -7,6 +7,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.copy.link.message.ReverseMessages.Progress;
 import io.barnabas.net.feature.copy.link.message.ReverseMessages.Stage;
 import io.barnabas.net.feature.copy.link.report.LinkProblem;
+import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
 import java.io.IOException;
@@ -38,9 +39,9 @@ public final class Reverser implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("link-reverser").factory());
 
-    public Reverser(Broker broker) {
+    public Reverser(Broker broker, LinkReporters reporters) {
         this.broker = broker;
-        broker.linkReporters().reportSyncWith(this::report);
+        reporters.reportSyncWith(this::report);
         var _ = timer.scheduleWithFixedDelay(this::check, 0, CHECK_MS, TimeUnit.MILLISECONDS);
     }
 

@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.report.PartitionReport;
 import io.barnabas.net.feature.copy.link.status.rules.NodeLinkReport;
 import java.util.ArrayList;
@@ -24,18 +25,19 @@ public final class NodeLinkReports {
     private NodeLinkReports() {}
 
     /** Returns the report; empty if this node does not know the link. It reads all mirror partitions, and must not run on an event loop. */
-    public static Optional<NodeLinkReport> of(Broker broker, UUID linkId) {
+    public static Optional<NodeLinkReport> of(Broker broker, LinkReporters reporters, UUID linkId) {
         MetadataImage image = broker.quorum().image();
         return image.links()
                 .withId(linkId)
                 .map(link -> new NodeLinkReport(
-                        partitions(broker, image, link),
-                        broker.linkReporters().sync(link.name()).orElse(null)));
+                        partitions(broker, reporters, image, link),
+                        reporters.sync(link.name()).orElse(null)));
     }
 
     /** Returns the fetchers' reports, and the ends of the led partitions that nothing fetches, as in a paused link. */
-    private static List<PartitionReport> partitions(Broker broker, MetadataImage image, Link link) {
-        List<PartitionReport> reports = new ArrayList<>(broker.linkReporters().partitions(link.name()));
+    private static List<PartitionReport> partitions(
+            Broker broker, LinkReporters reporters, MetadataImage image, Link link) {
+        List<PartitionReport> reports = new ArrayList<>(reporters.partitions(link.name()));
         Map<UUID, Set<Integer>> fetched = reports.stream()
                 .collect(Collectors.groupingBy(
                         PartitionReport::topicId, Collectors.mapping(PartitionReport::partition, Collectors.toSet())));

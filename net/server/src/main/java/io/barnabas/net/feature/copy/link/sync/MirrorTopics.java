@@ -10,6 +10,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.config.DrainMark;
+import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.copy.link.sync.rules.SourceEvidence;
@@ -176,18 +177,17 @@ final class MirrorTopics implements TopicDestination {
     private boolean isLeftOut(Original original) {
         MetadataImage image = standby.image();
         Map<String, Value> settings = original.settings().orElse(Map.of());
-        Value follows = settings.get(Link.FOLLOWS);
+        Follows follows = Follows.parse(
+                Optional.ofNullable(settings.get(Link.FOLLOWS)).map(Value::text).orElse(""));
         String name = original.topic().name();
         if (selection.excludes(name, original.isSchedule())) {
             return true;
         }
-        if (follows != null
-                && DrainMark.refusal(name, follows.text()).isPresent()
-                && image.topic(name).isEmpty()) {
+        if (follows instanceof DrainMark && image.topic(name).isEmpty()) {
             // The mark of a drain names this cluster too, but only the source has these records now.
             return false;
         }
-        return (follows != null && LostTopic.originalOf(follows.text()).isPresent())
+        return follows instanceof Follows.Lost
                 || LostTopic.originalOf(image, name).isPresent()
                 || CopiedTopics.origin(image.clusterId(), settings).isPresent();
     }

@@ -2,6 +2,7 @@ package io.barnabas.net.feature.copy.link.sync;
 
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,10 +28,10 @@ public final class Synchronizer implements AutoCloseable {
     private final Repeater watch;
     private boolean isClosed;
 
-    public Synchronizer(Broker broker) {
+    public Synchronizer(Broker broker, LinkReporters reporters) {
         this.broker = broker;
         this.watch = new Repeater("link-synchronizer", PAUSE, _ -> reconcile());
-        broker.linkReporters().reportSyncWith(name -> find(name).map(LinkSync::report));
+        reporters.reportSyncWith(name -> find(name).map(LinkSync::report));
         watch.start();
     }
 

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.metadata.rules.image.TopicNames;
+import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Words;
@@ -93,7 +94,7 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
         Map<String, PrimaryTopic> mirrored = new TreeMap<>(primary);
         mirrored.entrySet()
                 .removeIf(topic -> !isSelected.test(topic.getKey())
-                        || LostTopic.originalOf(topic.getValue().follows()).isPresent());
+                        || Follows.parse(topic.getValue().follows()) instanceof Follows.Lost);
 
         ReversePlan plan = new ReversePlan(new HashMap<>(), new ArrayList<>(), new ArrayList<>());
         mirrored.forEach((name, there) -> image.topic(name)

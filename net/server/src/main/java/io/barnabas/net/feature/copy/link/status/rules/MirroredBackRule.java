@@ -1,6 +1,5 @@
 package io.barnabas.net.feature.copy.link.status.rules;
 
-import io.barnabas.log.directory.SetAsideLog;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
@@ -68,23 +67,6 @@ public final class MirroredBackRule {
         Long sourceEnd = partition.sourceEnd();
         // The lag is known once the partition has had all records that the source had at some moment.
         return end != null && sourceEnd != null && (end >= Math.min(removedTo, sourceEnd) || partition.lagMs() != null);
-    }
-
-    /**
-     * Whether a set-aside log was confirmed as mirrored back. Deleting a truncated topic confirms nothing: an operator does that
-     * in order to restore it.
-     */
-    public static boolean covers(MetadataImage image, SetAsideLog log) {
-        return switch (log.reason()) {
-            case REVERSED ->
-                image.deletedTopics().contains(RemovedRecords.truncationId(log.partitionId(), log.generation()))
-                        // A whole replica that has missed a later truncation may be of the same generation.
-                        && image.partitionOf(log.partitionId()).stream()
-                                .flatMap(partition -> partition.truncations().stream())
-                                .noneMatch(truncation -> truncation.generation() > log.generation());
-            case REPLACED -> image.deletedTopics().contains(log.partitionId());
-            default -> false;
-        };
     }
 
     /** Returns sentences that say where the removed records of a link are; none if all are mirrored back. */

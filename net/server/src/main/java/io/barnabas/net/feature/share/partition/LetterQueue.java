@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.share;
+package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.net.Causes;
@@ -123,8 +123,8 @@ final class LetterQueue {
 
     private void report(Optional<DeadLetterCondition> condition) {
         if (!condition.equals(reported)) {
-            condition.ifPresent(broker.deadLetters()::add);
-            reported.ifPresent(broker.deadLetters()::remove);
+            condition.ifPresent(deadLetters.unwritten()::add);
+            reported.ifPresent(deadLetters.unwritten()::remove);
             reported = condition;
         }
     }

@@ -4,32 +4,52 @@ import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.admin.AdminDispatcher;
-import io.barnabas.net.broker.api.config.Decommissioner;
+import io.barnabas.net.broker.extension.Extensions;
+import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.feature.balance.rules.BalanceRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Serves the admin requests of the balancer. */
-public final class BalanceRequests implements Decommissioner {
+/** The balancer, which places replicas, leaders and votes. */
+public final class BalanceFeature implements Feature {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
     private final Broker broker;
     private final Balancer balancer;
 
-    public BalanceRequests(Broker broker, Balancer balancer) {
+    public BalanceFeature(Broker broker) {
         this.broker = broker;
-        this.balancer = balancer;
-    }
-
-    public void register(AdminDispatcher admin) {
-        admin.serve(AdminApis.BALANCE_QUERY, (_, request) -> balancer.answer(request));
-        admin.serve(AdminApis.BALANCE_ORDER, (_, request) -> balancer.answer(request));
-        admin.serve(AdminApis.NODE_LOAD, (_, _) -> CompletableFuture.completedFuture(Loads.measure(broker)));
+        this.balancer = new Balancer(broker);
     }
 
     @Override
+    public void register(Extensions node) {
+        AdminDispatcher admin = node.admin();
+        admin.serve(AdminApis.BALANCE_QUERY, (_, request) -> balancer.answer(request));
+        admin.serve(AdminApis.BALANCE_ORDER, (_, request) -> balancer.answer(request));
+        admin.serve(AdminApis.NODE_LOAD, (_, _) -> CompletableFuture.completedFuture(Loads.measure(broker)));
+        node.addPage(BalancePage.PATH, new BalancePage(broker));
+        node.addMetrics(() -> broker.leadsQuorum()
+                ? BalanceMetrics.ofLeader(
+                        SettingsInForce.of(broker).mode(),
+                        balancer.lastReport(),
+                        broker.quorum().image().balance().history())
+                : BalanceMetrics.zeros());
+    }
+
+    @Override
+    public void start() {
+        balancer.start();
+    }
+
+    @Override
+    public void close() {
+        balancer.close();
+    }
+
+    /** Checks and begins the removal of a node. Fails with an {@link AdminException} if it cannot be removed. */
     public CompletableFuture<?> decommission(int node, boolean dryRun) {
         BalanceRequest request = BalanceRequest.forNodes(BalanceRequest.Action.DECOMMISSION, List.of(node), dryRun);
         return broker.quorumLeader()

@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.share;
+package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.PartitionReplica;

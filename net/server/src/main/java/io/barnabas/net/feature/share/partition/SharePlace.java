@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.share;
+package io.barnabas.net.feature.share.partition;
 
 import java.util.UUID;
 

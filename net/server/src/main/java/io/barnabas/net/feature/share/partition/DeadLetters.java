@@ -1,9 +1,10 @@
-package io.barnabas.net.feature.share;
+package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.codec.UnreadableRecordsException;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
+import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.recordio.InternalTopic;
 import io.barnabas.net.broker.recordio.MemoryLease;
@@ -17,8 +18,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -38,9 +41,16 @@ final class DeadLetters {
     private final Broker broker;
     private final RecordWriter writer;
 
+    private final Set<DeadLetterCondition> unwritten = ConcurrentHashMap.newKeySet();
+
     DeadLetters(Broker broker) {
         this.broker = broker;
         this.writer = new RecordWriter(broker);
+    }
+
+    /** The dead letters that cannot be written, of the partitions that this node leads. Those keep the set current. */
+    Set<DeadLetterCondition> unwritten() {
+        return unwritten;
     }
 
     /** The result of a write that has not failed. */

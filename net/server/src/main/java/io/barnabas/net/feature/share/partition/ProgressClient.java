@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.share;
+package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.NodeInfo;

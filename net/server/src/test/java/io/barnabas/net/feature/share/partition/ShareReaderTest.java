@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.share;
+package io.barnabas.net.feature.share.partition;
 
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,8 +1,9 @@
-package io.barnabas.net.feature.share;
+package io.barnabas.net.feature.share.partition;
 
+import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.GroupConfigs;
-import io.barnabas.net.feature.share.ShareSession.Wanted;
+import io.barnabas.net.feature.share.partition.ShareSession.Wanted;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +30,11 @@ public final class ShareSessions {
     public ShareSessions(Broker broker) {
         this.broker = broker;
         this.partitions = new SharedPartitions(broker);
+    }
+
+    /** The dead letters that cannot be written, of the partitions that this node leads. */
+    public Collection<DeadLetterCondition> unwrittenDeadLetters() {
+        return partitions.unwrittenDeadLetters();
     }
 
     SharedPartitions partitions() {

@@ -1,9 +1,11 @@
-package io.barnabas.net.feature.share;
+package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.net.admin.report.DeadLetterCondition;
 import io.barnabas.net.broker.Broker;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -19,6 +21,10 @@ final class SharedPartitions {
         this.broker = broker;
         this.progress = new ProgressClient(broker);
         this.deadLetters = new DeadLetters(broker);
+    }
+
+    Set<DeadLetterCondition> unwrittenDeadLetters() {
+        return deadLetters.unwritten();
     }
 
     /** Returns a share group's state in a partition that the group's members read here. */

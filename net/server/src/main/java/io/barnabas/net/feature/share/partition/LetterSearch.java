@@ -1,4 +1,4 @@
-package io.barnabas.net.feature.share;
+package io.barnabas.net.feature.share.partition;
 
 import io.barnabas.metadata.rules.group.GroupRecord.ShareProgress;
 import io.barnabas.metadata.rules.image.ConfigResource;
@@ -28,6 +28,9 @@ public final class LetterSearch implements AutoCloseable {
     public LetterSearch(Broker broker, ShareSessions sessions) {
         this.broker = broker;
         this.partitions = sessions.partitions();
+    }
+
+    public void start() {
         var _ = timer.scheduleWithFixedDelay(this::search, 0, PAUSE_S, TimeUnit.SECONDS);
     }
 

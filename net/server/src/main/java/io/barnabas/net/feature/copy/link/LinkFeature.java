@@ -10,6 +10,8 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.MetadataBarrier;
 import io.barnabas.net.broker.admin.AdminDispatcher;
 import io.barnabas.net.broker.admin.AdminHandler;
+import io.barnabas.net.broker.extension.Extensions;
+import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.control.LinkControl;
 import io.barnabas.net.feature.copy.link.control.LinkViews;
@@ -17,6 +19,7 @@ import io.barnabas.net.feature.copy.link.control.SourceCheck;
 import io.barnabas.net.feature.copy.link.failover.Failovers;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
 import io.barnabas.net.feature.copy.link.message.LinkView;
+import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.reverse.ReverseRequests;
 import io.barnabas.net.feature.copy.link.status.IntactTopics;
 import io.barnabas.net.feature.copy.link.status.LinkSurvey;
@@ -31,22 +34,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's service for links. In a cluster without links it has no threads and no clients. */
-public final class LinkService implements AutoCloseable {
+/** Links, which make a cluster the standby of another. In a cluster without links they have no threads and no clients. */
+public final class LinkFeature implements Feature {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LinkService.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LinkFeature.class);
 
     private final Broker broker;
+    private final LinkReporters reporters = new LinkReporters();
     private final AtomicBoolean hasSeenLink = new AtomicBoolean();
     private MetadataQuorum.@Nullable Subscription subscription;
     private @Nullable LinkParts parts;
     private boolean isClosed;
 
-    public LinkService(Broker broker) {
+    public LinkFeature(Broker broker) {
         this.broker = broker;
     }
 
-    /** Begins to watch for links; called when the node serves. */
+    @Override
     public synchronized void start() {
         if (isClosed) {
             return;
@@ -72,13 +76,25 @@ public final class LinkService implements AutoCloseable {
             throw AdminException.unavailable("node " + broker.nodeId() + (isClosed ? " stops" : " starts"));
         }
         if (parts == null) {
-            parts = new LinkParts(broker);
+            parts = new LinkParts(broker, reporters);
         }
         return parts;
     }
 
-    /** Registers the handlers of the requests about links. */
-    public void register(AdminDispatcher admin) {
+    @Override
+    public void register(Extensions node) {
+        register(node.admin());
+        node.addPage(LinksPage.PATH, new LinksPage(broker));
+        LinkSurvey survey = new LinkSurvey(broker);
+        node.findings().add(_ -> survey.all().thenApply(LinkFindings::of));
+        // Only the quorum's leader has values, so that the sum over all nodes is the cluster.
+        node.metrics()
+                .add(() -> broker.leadsQuorum()
+                        ? survey.all().thenApply(LinkMetrics::of)
+                        : CompletableFuture.completedFuture(LinkMetrics.of(List.of())));
+    }
+
+    private void register(AdminDispatcher admin) {
         LinkControl control = new LinkControl(broker);
         ReverseRequests reverse = new ReverseRequests(broker);
         serve(
@@ -111,7 +127,7 @@ public final class LinkService implements AutoCloseable {
         serve(admin, AdminApis.LINK_BEGIN_RESTORE, (_, _) -> LinkViews.all(LinkCalls.beginRestore(broker)));
         admin.serve(
                 AdminApis.NODE_LINK_REPORT,
-                (_, id) -> CompletableFuture.completedFuture(NodeLinkReports.of(broker, id)));
+                (_, id) -> CompletableFuture.completedFuture(NodeLinkReports.of(broker, reporters, id)));
         MetadataBarrier barrier = new MetadataBarrier(broker.quorum());
         admin.serve(AdminApis.INTACT_TOPICS, (_, topics) -> IntactTopics.answer(broker, barrier, topics));
         admin.serve(
@@ -149,7 +165,7 @@ public final class LinkService implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
+    public synchronized void stop() {
         isClosed = true;
         if (subscription != null) {
             subscription.close();

@@ -1,0 +1,65 @@
+package io.barnabas.net.feature.console;
+
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.extension.Extensions;
+import io.barnabas.net.broker.extension.Feature;
+import io.barnabas.net.broker.metrics.NodeMetrics;
+import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.broker.security.login.Mechanisms;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** The web console with the manual, and the HTTP routes for topics, records, nodes and settings. */
+public final class ConsoleFeature implements Feature {
+
+    private final Broker broker;
+    private final AccessControl control;
+    private final RecordAccess records;
+    private final NodeMetrics metrics;
+    private final Optional<Mechanisms> logins;
+    private final History history;
+    private final ScheduledExecutorService recorder = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("history").factory());
+
+    /** @param logins the mechanisms by which HTTP requests are authenticated; empty when none are */
+    public ConsoleFeature(Broker broker, RecordAccess records, NodeMetrics metrics, Optional<Mechanisms> logins) {
+        this.broker = broker;
+        this.control = records.control();
+        this.records = records;
+        this.metrics = metrics;
+        this.logins = logins;
+        this.history = new History(broker, control);
+    }
+
+    @Override
+    public void register(Extensions node) {
+        node.addPage("/", new AssetsPage());
+        node.addPage(ManualPage.PATH, new ManualPage());
+        node.addPage(KafkaPage.PATH, new KafkaPage(broker, control));
+        node.addPage(History.PATH, history);
+        node.addPage(TopicsPage.PATH, new TopicsPage(broker, control, history));
+        node.addPage(ListenersPage.PATH, new ListenersPage(broker, logins));
+        node.addPage(
+                RecordsPage.PATH,
+                records.quotas()
+                        .counted(new RecordsPage(
+                                broker, control, records.schemas(), records.quotas(), records.largeRecords())));
+        node.addPage(NodePage.PATH, new NodePage(broker, metrics, control));
+        node.addPage(AclCheckPage.PATH, new AclCheckPage(control));
+        node.addPage(SettingCheckPage.PATH, new SettingCheckPage(broker, control));
+        node.addPage(ValuesPage.PATH, new ValuesPage());
+    }
+
+    /** Records traffic and lags, also on a node without an HTTP listener: the consoles of other nodes show them. */
+    @Override
+    public void start() {
+        recorder.scheduleAtFixedRate(history::remember, 0, History.STEP_S, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void stop() {
+        recorder.shutdownNow();
+    }
+}

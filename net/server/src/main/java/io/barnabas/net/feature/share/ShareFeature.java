@@ -1,0 +1,130 @@
+package io.barnabas.net.feature.share;
+
+import static io.barnabas.net.broker.connection.Api.api;
+import static io.barnabas.net.broker.connection.Api.longApi;
+
+import io.barnabas.metadata.rules.access.Operation;
+import io.barnabas.net.admin.report.DeadLetterCondition;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.connection.Api;
+import io.barnabas.net.broker.connection.Gate;
+import io.barnabas.net.broker.extension.Extensions;
+import io.barnabas.net.broker.extension.Feature;
+import io.barnabas.net.feature.console.RecordAccess;
+import io.barnabas.net.feature.share.api.AlterShareGroupOffsetsHandler;
+import io.barnabas.net.feature.share.api.DeleteShareGroupOffsetsHandler;
+import io.barnabas.net.feature.share.api.DescribeShareGroupOffsetsHandler;
+import io.barnabas.net.feature.share.api.ReadShareGroupStateHandler;
+import io.barnabas.net.feature.share.api.ShareAcknowledgeHandler;
+import io.barnabas.net.feature.share.api.ShareFetchHandler;
+import io.barnabas.net.feature.share.api.ShareGroupDescribeHandler;
+import io.barnabas.net.feature.share.api.ShareGroupHeartbeatHandler;
+import io.barnabas.net.feature.share.api.WriteShareGroupStateHandler;
+import io.barnabas.net.feature.share.page.DeadLettersPage;
+import io.barnabas.net.feature.share.page.QueuePage;
+import io.barnabas.net.feature.share.partition.LetterSearch;
+import io.barnabas.net.feature.share.partition.ShareSessions;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** Share groups (KIP-932), with their dead letters (KIP-1191). */
+public final class ShareFeature implements Feature {
+
+    private final Broker broker;
+    private final RecordAccess records;
+    private final ShareSessions sessions;
+    private final LetterSearch letterSearch;
+
+    public ShareFeature(Broker broker, RecordAccess records) {
+        this.broker = broker;
+        this.records = records;
+        this.sessions = new ShareSessions(broker);
+        this.letterSearch = new LetterSearch(broker, sessions);
+    }
+
+    @Override
+    public void register(Extensions node) {
+        node.apis().addAll(apis());
+        node.logDirs()
+                .add((response, version) ->
+                        DeadLetterCondition.addTo(response, sessions.unwrittenDeadLetters(), version));
+        node.addFindings(DeadLetterFindings::of);
+        node.addPage(QueuePage.PATH, new QueuePage(broker));
+        node.addPage(
+                DeadLettersPage.PATH,
+                records.quotas()
+                        .counted(new DeadLettersPage(
+                                broker,
+                                records.control(),
+                                records.schemas(),
+                                records.quotas(),
+                                records.largeRecords())));
+    }
+
+    @Override
+    public void start() {
+        letterSearch.start();
+    }
+
+    @Override
+    public void stop() {
+        letterSearch.close();
+    }
+
+    private List<Api<?, ?>> apis() {
+        return List.of(
+                api(
+                        ApiKeys.SHARE_FETCH,
+                        1,
+                        2,
+                        Gate.group(Operation.READ, request -> Objects.requireNonNullElse(request.groupId(), "")),
+                        new ShareFetchHandler(broker, sessions)),
+                api(
+                        ApiKeys.SHARE_ACKNOWLEDGE,
+                        1,
+                        2,
+                        Gate.group(Operation.READ, request -> Objects.requireNonNullElse(request.groupId(), "")),
+                        new ShareAcknowledgeHandler(broker, sessions)),
+                api(
+                        ApiKeys.READ_SHARE_GROUP_STATE,
+                        0,
+                        0,
+                        Gate.progress(),
+                        new ReadShareGroupStateHandler(broker, sessions)),
+                api(
+                        ApiKeys.WRITE_SHARE_GROUP_STATE,
+                        0,
+                        1,
+                        Gate.cluster(Operation.CLUSTER_ACTION),
+                        new WriteShareGroupStateHandler(broker)),
+                longApi(
+                        ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
+                        0,
+                        1,
+                        Gate.open(),
+                        new DescribeShareGroupOffsetsHandler(broker)),
+                longApi(
+                        ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
+                        0,
+                        0,
+                        Gate.group(Operation.READ, AlterShareGroupOffsetsRequestData::groupId),
+                        new AlterShareGroupOffsetsHandler(broker)),
+                longApi(
+                        ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
+                        0,
+                        0,
+                        Gate.group(Operation.DELETE, DeleteShareGroupOffsetsRequestData::groupId),
+                        new DeleteShareGroupOffsetsHandler(broker)),
+                api(
+                        ApiKeys.SHARE_GROUP_HEARTBEAT,
+                        1,
+                        1,
+                        Gate.group(Operation.READ, ShareGroupHeartbeatRequestData::groupId),
+                        new ShareGroupHeartbeatHandler(broker)),
+                longApi(ApiKeys.SHARE_GROUP_DESCRIBE, 1, 1, Gate.open(), new ShareGroupDescribeHandler(broker)));
+    }
+}

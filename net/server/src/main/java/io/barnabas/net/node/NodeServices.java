@@ -1,0 +1,170 @@
+package io.barnabas.net.node;
+
+import io.barnabas.metadata.rules.access.AccessRules;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.api.config.NodeChecks;
+import io.barnabas.net.broker.api.record.BatchIntake;
+import io.barnabas.net.broker.api.topic.SetAsideRequests;
+import io.barnabas.net.broker.connection.ApiTable;
+import io.barnabas.net.broker.connection.RequestLatencies;
+import io.barnabas.net.broker.extension.Extensions;
+import io.barnabas.net.broker.extension.Feature;
+import io.barnabas.net.broker.health.HealthCheck;
+import io.barnabas.net.broker.http.Page;
+import io.barnabas.net.broker.http.Router;
+import io.barnabas.net.broker.metrics.NodeMetrics;
+import io.barnabas.net.broker.objectstore.ClusterStorage;
+import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.broker.security.login.Mechanisms;
+import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.feature.backup.BackupFeature;
+import io.barnabas.net.feature.balance.BalanceFeature;
+import io.barnabas.net.feature.console.ConsoleFeature;
+import io.barnabas.net.feature.console.RecordAccess;
+import io.barnabas.net.feature.copy.CopyIntake;
+import io.barnabas.net.feature.copy.link.LinkFeature;
+import io.barnabas.net.feature.delay.DelayFeature;
+import io.barnabas.net.feature.delay.intake.ScheduleIntake;
+import io.barnabas.net.feature.find.FindFeature;
+import io.barnabas.net.feature.schema.SchemaFeature;
+import io.barnabas.net.feature.schema.SchemaRegistry;
+import io.barnabas.net.feature.schema.SchemaValidation;
+import io.barnabas.net.feature.share.ShareFeature;
+import io.barnabas.net.feature.telemetry.TelemetryFeature;
+import io.barnabas.net.feature.tier.TierFeature;
+import io.barnabas.net.tls.Certificates;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/** Creates the optional features of a node, and joins them with the broker into its Kafka APIs and its HTTP pages. */
+public final class NodeServices {
+
+    private final Broker broker;
+    private final Options options;
+    private final Extensions extensions;
+    private final HealthCheck health;
+    private final NodeMetrics metrics;
+    private final KafkaApis.Hooks hooks;
+    private final List<Feature> features;
+
+    /**
+     * The parts of the node that some features need, beside the broker.
+     *
+     * @param logins the mechanisms by which HTTP requests are authenticated; empty when none are
+     * @param schedules the directory for the indexes of delayed delivery
+     */
+    public record Options(
+            AccessControl access,
+            ClientQuotas quotas,
+            Optional<Mechanisms> logins,
+            NodeChecks.TlsCheck tls,
+            ClusterStorage storage,
+            Path schedules,
+            Monitoring monitoring) {
+
+        /** Returns the options of a node without security and files, whose features are never started. */
+        public static Options plain() {
+            return new Options(
+                    new AccessControl(AccessControl.Settings.NONE, () -> AccessRules.NONE),
+                    ClientQuotas.NONE,
+                    Optional.empty(),
+                    NodeChecks.TlsCheck.WITHOUT_TLS,
+                    new ClusterStorage(),
+                    Path.of("schedules"),
+                    new Monitoring(Map.of(), new Certificates(), new RequestLatencies(), true));
+        }
+    }
+
+    /**
+     * The inputs of the metrics.
+     *
+     * @param connections the number of connected clients, by listener
+     * @param byPartition whether each partition has series of its own
+     */
+    public record Monitoring(
+            Map<String, IntSupplier> connections,
+            Certificates certificates,
+            RequestLatencies latencies,
+            boolean byPartition) {}
+
+    public NodeServices(Broker broker, Options options) {
+        this.broker = broker;
+        this.options = options;
+        this.extensions = new Extensions(broker);
+        this.health = new HealthCheck(broker, extensions.findings());
+        Monitoring monitoring = options.monitoring();
+        this.metrics = new NodeMetrics(
+                broker,
+                health,
+                extensions.metrics(),
+                monitoring.latencies(),
+                monitoring.connections(),
+                monitoring.certificates(),
+                monitoring.byPartition());
+        extensions.admin().serve(AdminApis.HEALTH, (context, _) -> health.verdict(context.access()));
+        new SetAsideRequests(broker).register(extensions.admin());
+
+        AccessControl access = options.access();
+        SchemaRegistry schemas = new SchemaRegistry(broker);
+        RecordAccess records = new RecordAccess(access, schemas, options.quotas());
+        BalanceFeature balance = new BalanceFeature(broker);
+        BackupFeature backup = new BackupFeature(broker, options.storage());
+        this.features = List.of(
+                balance,
+                new LinkFeature(broker),
+                new DelayFeature(broker, access, options.schedules()),
+                new ShareFeature(broker, records),
+                backup,
+                new TierFeature(broker, options.storage(), access, monitoring.byPartition()),
+                new SchemaFeature(broker, schemas, access),
+                new FindFeature(broker, schemas, access, options.quotas()),
+                new TelemetryFeature(broker, access),
+                new ConsoleFeature(broker, records, metrics, options.logins()));
+        features.forEach(feature -> feature.register(extensions));
+        this.hooks = new KafkaApis.Hooks(
+                intake(schemas), backup::beforeDeleting, new NodeChecks(balance::decommission, options.tls()));
+    }
+
+    /** Copies take batches as they are. Other topics check them against their schedule's rules and their schemas. */
+    private BatchIntake intake(SchemaRegistry schemas) {
+        SchemaValidation validation =
+                new SchemaValidation(schemas, () -> broker.quorum().image().clusterId());
+        return new CopyIntake(
+                broker.quorum(),
+                (topic, _, _) -> new BatchIntake.Append(ScheduleIntake.validator(broker, validation, topic)));
+    }
+
+    Options options() {
+        return options;
+    }
+
+    List<Feature> features() {
+        return features;
+    }
+
+    /** @param logins threads that check passwords */
+    ApiTable apis(Executor logins) {
+        return new ApiTable(
+                KafkaApis.all(broker, extensions, hooks, logins),
+                options.monitoring().latencies());
+    }
+
+    /**
+     * Returns the HTTP pages.
+     *
+     * @param unready why the node is not ready for clients; empty when it is
+     * @param allowedHosts {@code http.allowed.hosts}
+     */
+    public Router pages(Supplier<Optional<String>> unready, List<String> allowedHosts) {
+        Map<String, Page> pages = new HashMap<>(extensions.pages());
+        pages.putAll(Router.monitoringPages(unready, health, metrics, options.access()));
+        return new Router(broker, pages, options.logins(), allowedHosts);
+    }
+}
