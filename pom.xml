@@ -12,6 +12,7 @@
 
   <modules>
     <module>chaos-tests/seeds</module>
+    <module>net/tasks</module>
     <module>metadata-quorum</module>
     <module>partition-log</module>
     <module>net/testing</module>
@@ -132,6 +133,11 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.barnabas</groupId>
+        <artifactId>tasks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.barnabas</groupId>
         <artifactId>metadata-quorum</artifactId>

@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>tasks</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
     </dependency>

@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>tasks</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>

@@ -5,7 +5,10 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.NodeLiveness;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,9 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -49,8 +50,7 @@ final class LeaderDuties implements AutoCloseable {
     private final StoredMembership stored;
     private final NodeLiveness liveness;
     private final LongSupplier clockMs;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("metadata-leader-duties").factory());
+    private final ScheduledExecutorService timer = TaskRunner.newThreads("metadata-leader-duties", 1);
     /** The commands of the last liveness check; like {@link #invitation}, used by the timer's thread only. */
     private CompletableFuture<?> verdicts = CompletableFuture.completedFuture(null);
 
@@ -91,8 +91,12 @@ final class LeaderDuties implements AutoCloseable {
         this.adaptiveTimeout = new AdaptiveElectionTimeout(electionTimeoutMs, clockMs.getAsLong());
     }
 
-    void start() {
-        timer.scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+    void start(TaskRunner tasks) {
+        tasks.start(
+                new Task("watching the members of the metadata quorum", Duration.ofMillis(TICK_MS), this::tick)
+                        .delayed()
+                        .onlyWhile(quorum::isMember),
+                timer);
     }
 
     /** See {@link MetadataQuorum#setNetwork}. */
@@ -112,31 +116,24 @@ final class LeaderDuties implements AutoCloseable {
         catchUpIndex = index;
     }
 
-    private void tick() {
-        if (!quorum.isMember()) {
+    private void tick() throws IOException {
+        RaftServer.Division division = quorum.division();
+        standOrRest(division);
+        settle(division);
+        dialAbsentNodes(division);
+        boolean mayLead = network.mayLead();
+        if (!mayLead && division.getInfo().isLeader() && steppingDown.isDone()) {
+            steppingDown = quorum.stepDown();
+        }
+        if (!mayLead || !division.getInfo().isLeaderReady()) {
             return;
         }
-        try {
-            RaftServer.Division division = quorum.division();
-            standOrRest(division);
-            settle(division);
-            dialAbsentNodes(division);
-            boolean mayLead = network.mayLead();
-            if (!mayLead && division.getInfo().isLeader() && steppingDown.isDone()) {
-                steppingDown = quorum.stepDown();
-            }
-            if (!mayLead || !division.getInfo().isLeaderReady()) {
-                return;
-            }
-            if (verdicts.isDone()) {
-                verdicts = judge(division.getInfo().getCurrentTerm());
-                lookAtSuspects();
-            }
-            if (invitation.isDone()) {
-                invitation = updateMembers(division);
-            }
-        } catch (IOException | RuntimeException e) {
-            LOG.warn("a periodic task of the metadata leader failed; retrying in {} ms", TICK_MS, e);
+        if (verdicts.isDone()) {
+            verdicts = judge(division.getInfo().getCurrentTerm());
+            lookAtSuspects();
+        }
+        if (invitation.isDone()) {
+            invitation = updateMembers(division);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import io.barnabas.tasks.TaskRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SortedMap;
@@ -31,7 +32,8 @@ public record MetadataQuorumConfig(
         Duration proposalTimeout,
         Duration nodeTimeout,
         Consumer<String> storageFailed,
-        KnownPeers peers) {
+        KnownPeers peers,
+        TaskRunner tasks) {
 
     public MetadataQuorumConfig {
         if (voters.isEmpty()) {
@@ -60,7 +62,8 @@ public record MetadataQuorumConfig(
                 proposalTimeout,
                 nodeTimeout,
                 storageFailed,
-                KnownPeers.NONE);
+                KnownPeers.NONE,
+                new TaskRunner());
     }
 
     /** Whether this node votes if the cluster is new. */

@@ -209,7 +209,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
         RatisMetadataQuorum quorum = new RatisMetadataQuorum(config);
         try {
             quorum.server.start();
-            quorum.duties.start();
+            quorum.duties.start(config.tasks());
             quorum.subscribe(image -> quorum.onThreadOfItsOwn(Executors.callable(quorum::recordCommitIndex)));
             quorum.threads.execute(quorum.isMember() ? quorum.admission::resume : quorum.admission::begin);
             return quorum;

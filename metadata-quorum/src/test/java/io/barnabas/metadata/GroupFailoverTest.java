@@ -20,6 +20,7 @@ import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.GroupShards;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.transaction.TransactionSettings;
+import io.barnabas.tasks.TaskRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -101,7 +102,8 @@ class GroupFailoverTest {
                                     () -> System.currentTimeMillis() + jumpMs,
                                     () -> true,
                                     () -> isTrusted,
-                                    new StateBudget(Runtime.getRuntime().maxMemory(), faults.get(id)::image)),
+                                    new StateBudget(Runtime.getRuntime().maxMemory(), faults.get(id)::image),
+                                    new TaskRunner()),
                             (shard, epoch, ending) -> CompletableFuture.completedFuture(null)));
         }
         for (int id = 1; id <= 3; id++) {

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.seeds.OwnPorts;
+import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -106,7 +107,8 @@ final class LocalQuorum implements AutoCloseable {
                 proposalTimeout,
                 NODE_TIMEOUT,
                 reason -> {},
-                peers));
+                peers,
+                new TaskRunner()));
         running.put(id, quorum);
         return quorum;
     }

@@ -16,6 +16,7 @@ import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.SpaceLimits;
 import io.barnabas.log.rules.ThrottledReplicas;
 import io.barnabas.log.segment.SegmentFiles;
+import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -195,7 +196,8 @@ final class LocalHosts implements AutoCloseable {
                         () -> true,
                         () -> haveRecoveryPoints,
                         () -> evictedProducers),
-                time));
+                time,
+                new TaskRunner()));
         running.put(id, host);
         return host;
     }

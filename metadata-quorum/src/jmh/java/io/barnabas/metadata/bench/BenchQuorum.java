@@ -1,5 +1,6 @@
 package io.barnabas.metadata.bench;
 
+import io.barnabas.tasks.TaskRunner;
 import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.MetadataQuorumConfig;
 import io.barnabas.metadata.RatisMetadataQuorum;
@@ -136,7 +137,7 @@ final class BenchQuorum implements AutoCloseable {
                                 System::currentTimeMillis,
  () -> true,
                                 () -> true,
-                                new StateBudget(Runtime.getRuntime().maxMemory(), nodes.get(id)::image)),
+                                new StateBudget(Runtime.getRuntime().maxMemory(), nodes.get(id)::image), new TaskRunner()),
                         (shard, term, ending) -> CompletableFuture.completedFuture(null)));
     }
 

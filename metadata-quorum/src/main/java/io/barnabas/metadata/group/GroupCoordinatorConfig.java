@@ -3,6 +3,7 @@ package io.barnabas.metadata.group;
 import io.barnabas.metadata.StateBudget;
 import io.barnabas.metadata.rules.group.GroupSettings;
 import io.barnabas.metadata.rules.transaction.TransactionSettings;
+import io.barnabas.tasks.TaskRunner;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -30,4 +31,5 @@ public record GroupCoordinatorConfig(
         LongSupplier clockMs,
         BooleanSupplier isTimeKnown,
         BooleanSupplier trusted,
-        StateBudget budget) {}
+        StateBudget budget,
+        TaskRunner tasks) {}

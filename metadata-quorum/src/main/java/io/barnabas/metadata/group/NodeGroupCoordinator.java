@@ -20,6 +20,9 @@ import io.barnabas.metadata.rules.transaction.TransactionMachine;
 import io.barnabas.metadata.rules.transaction.TransactionRequest;
 import io.barnabas.metadata.rules.transaction.TransactionResponse;
 import io.barnabas.metadata.rules.transaction.TransactionSummary;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,7 +33,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -65,8 +68,7 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
     private final TransactionMarkers markers;
     private final ProducerIds producerIds;
     private final ShardBudget budget;
-    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("group-coordinator").factory());
+    private final ScheduledExecutorService thread = TaskRunner.newThreads("group-coordinator", 1);
     /** Loading does not yield its thread, so all shards at once would keep other virtual threads from running. */
     private final Semaphore loading =
             new Semaphore(Math.max(2, Runtime.getRuntime().availableProcessors() / 2), true);
@@ -97,9 +99,15 @@ public final class NodeGroupCoordinator implements GroupCoordinator, Shard.Momen
         this.clockOffsetMs = config.clockMs().getAsLong() - elapsedMs();
         this.budget = new ShardBudget(config.budget());
         this.producerIds = new ProducerIds(quorum, config.nodeId());
-        thread.setRemoveOnCancelPolicy(true);
         this.subscription = quorum.subscribe(image -> execute(() -> follow(image)));
-        thread.scheduleWithFixedDelay(guarded(this::tick), TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+        config.tasks()
+                .start(
+                        new Task(
+                                        "checking the timeouts of groups and transactions",
+                                        Duration.ofMillis(TICK_MS),
+                                        this::tick)
+                                .delayed(),
+                        thread);
     }
 
     /**

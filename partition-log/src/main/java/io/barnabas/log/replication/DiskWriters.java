@@ -7,8 +7,11 @@ import io.barnabas.log.journal.DiskThreads;
 import io.barnabas.log.journal.DiskWriter;
 import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +20,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -38,8 +40,7 @@ final class DiskWriters implements AutoCloseable {
     /** The journals from before the start that are still needed. No new one begins in their directories. */
     private final Map<LogDirectory, JournalRecovery> left = new ConcurrentHashMap<>();
 
-    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
-            2, Thread.ofPlatform().daemon().name("log-disk-timer-", 0).factory());
+    private final ScheduledExecutorService timer = TaskRunner.newThreads("log-disk-timer", 2);
 
     /** @param afterRound as for {@link DiskWriter} */
     DiskWriters(PartitionHostConfig config, LogDirectories directories, LogMetrics metrics, Runnable afterRound) {
@@ -87,31 +88,34 @@ final class DiskWriters implements AutoCloseable {
                         + "restarts and opens them, each log there syncs its own segments, which is slower",
                 directory,
                 recovery.unreplayed().size()));
-        long intervalMs = config.journal().checkpointMs();
-        timer.scheduleWithFixedDelay(
-                () -> {
-                    writers.values().forEach(DiskWriter::tick);
-                    releaseJournals();
-                },
-                intervalMs,
-                intervalMs,
-                TimeUnit.MILLISECONDS);
+        Duration interval = Duration.ofMillis(config.journal().checkpointMs());
+        config.tasks()
+                .start(new Task("making checkpoints of the journals", interval, this::checkpoint).delayed(), timer);
+    }
+
+    private void checkpoint() {
+        writers.values().forEach(DiskWriter::tick);
+        releaseJournals();
     }
 
     /** Begins to watch for slow disks. {@code onHang} runs when one begins to hang. */
     void watchDelays(Runnable onHang) {
-        timer.scheduleWithFixedDelay(
-                () -> writers.forEach((directory, writer) -> {
-                    boolean wasHung = writer.delays().isHung();
-                    writer.sampleDelays();
-                    if (!wasHung && writer.delays().isHung()) {
-                        onHang.run();
-                        LOG.warn("an fsync in {} has not returned for 10 s; check the disk", directory);
-                    }
-                }),
-                DiskDelays.SAMPLE_MS,
-                DiskDelays.SAMPLE_MS,
-                TimeUnit.MILLISECONDS);
+        Duration interval = Duration.ofMillis(DiskDelays.SAMPLE_MS);
+        config.tasks()
+                .start(
+                        new Task("measuring the delays of the disks", interval, () -> sampleDelays(onHang)).delayed(),
+                        timer);
+    }
+
+    private void sampleDelays(Runnable onHang) {
+        writers.forEach((directory, writer) -> {
+            boolean wasHung = writer.delays().isHung();
+            writer.sampleDelays();
+            if (!wasHung && writer.delays().isHung()) {
+                onHang.run();
+                LOG.warn("an fsync in {} has not returned for 10 s; check the disk", directory);
+            }
+        });
     }
 
     /** Whether all disks are {@linkplain DiskDelays#isResponsive responsive}. */

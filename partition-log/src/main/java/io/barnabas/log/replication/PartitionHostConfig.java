@@ -13,6 +13,7 @@ import io.barnabas.log.journal.JournalConfig;
 import io.barnabas.log.producer.ProducerMemory;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.SegmentFiles;
+import io.barnabas.tasks.TaskRunner;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -62,4 +63,5 @@ public record PartitionHostConfig(
         MemoryShare unpacking,
         ProducerMemory producers,
         LogFeatures features,
-        TimeOfDay time) {}
+        TimeOfDay time,
+        TaskRunner tasks) {}

@@ -4,15 +4,17 @@ import io.barnabas.log.NetworkCondition;
 import io.barnabas.log.metrics.FailoverCause;
 import io.barnabas.log.replication.MessageCodec.Envelope;
 import io.barnabas.log.replication.rules.FailureDetector;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -57,8 +59,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
 
     private volatile NetworkCondition condition = NetworkCondition.GOOD;
     private volatile long lookedNs = System.nanoTime();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("replica-clock").factory());
+    private final ScheduledExecutorService timer = TaskRunner.newThreads("replica-clock", 1);
     private int ticks;
 
     PeerMonitor(
@@ -91,9 +92,13 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    void start() throws IOException {
+    void start(TaskRunner tasks) throws IOException {
         network.start(this);
-        timer.scheduleAtFixedRate(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+        tasks.start(
+                new Task("exchanging heartbeats with the other nodes", Duration.ofMillis(TICK_MS), this::tick)
+                        .delayed()
+                        .atFixedRate(),
+                timer);
     }
 
     NetworkCondition condition() {
@@ -133,35 +138,31 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
     }
 
     private void tick() {
-        try {
-            if (!isAwake()) {
-                tellAll(ReplicaDriver::wokeFromPause);
-            }
-            lookedNs = System.nanoTime();
-            ticks++;
-            if (ticks % TICKS_PER_BEAT == 0) {
-                connected.forEach(this::beat);
-            }
-            Map<Integer, Long> silentMs = new HashMap<>();
-            synchronized (watch) {
-                adaptTimeout();
-                readMs.forEach(watch::read);
-                watch.silent(nowMs()).forEach(node -> silentMs.put(node, watch.timeoutOf(node)));
-                alive.removeAll(silentMs.keySet());
-            }
-            silentMs.forEach((node, forMs) -> {
-                LOG.warn("node {} has stopped sending heartbeats", node);
-                network.forsake(node);
-                lost(node, FailoverCause.NO_HEARTBEATS, forMs);
-            });
-            failovers.writeDue(System.nanoTime());
-            if (fullPeers.expire(System.nanoTime())) {
-                tellAll(ReplicaDriver::fullPeersChanged);
-            }
-            lanes.tick();
-        } catch (RuntimeException e) {
-            LOG.error("checking the partitions without a leader failed", e);
+        if (!isAwake()) {
+            tellAll(ReplicaDriver::wokeFromPause);
         }
+        lookedNs = System.nanoTime();
+        ticks++;
+        if (ticks % TICKS_PER_BEAT == 0) {
+            connected.forEach(this::beat);
+        }
+        Map<Integer, Long> silentMs = new HashMap<>();
+        synchronized (watch) {
+            adaptTimeout();
+            readMs.forEach(watch::read);
+            watch.silent(nowMs()).forEach(node -> silentMs.put(node, watch.timeoutOf(node)));
+            alive.removeAll(silentMs.keySet());
+        }
+        silentMs.forEach((node, forMs) -> {
+            LOG.warn("node {} has stopped sending heartbeats", node);
+            network.forsake(node);
+            lost(node, FailoverCause.NO_HEARTBEATS, forMs);
+        });
+        failovers.writeDue(System.nanoTime());
+        if (fullPeers.expire(System.nanoTime())) {
+            tellAll(ReplicaDriver::fullPeersChanged);
+        }
+        lanes.tick();
     }
 
     private void beat(int node) {

@@ -196,10 +196,10 @@ public final class ReplicaHost implements PartitionHost {
             host.openAll();
             host.disks.start();
             host.disks.watchDelays(() -> host.replicas.values().forEach(idle -> idle.inLine(ReplicaDriver::wantTick)));
-            host.neighbours.start();
-            host.chores.start();
+            host.neighbours.start(config.tasks());
+            host.chores.start(config.tasks());
             host.space.start();
-            host.environment.tier().start();
+            host.environment.tier().start(config.tasks());
             return host;
         } catch (IOException | RuntimeException e) {
             host.close();

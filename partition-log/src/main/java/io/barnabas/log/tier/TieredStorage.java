@@ -11,7 +11,10 @@ import io.barnabas.log.directory.LogDirectoryStatus;
 import io.barnabas.log.rules.SpaceStage;
 import io.barnabas.log.segment.ScratchSegment;
 import io.barnabas.log.tier.rules.RemoteIndex;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -50,8 +52,7 @@ public final class TieredStorage implements AutoCloseable {
             new DownloadCache<>(downloads, () -> SHARD_CACHE_BYTES, TieredStorage::elapsedMs, shard -> {});
     private final DownloadCache<ScratchSegment> chunks =
             new DownloadCache<>(downloads, this::cacheLimit, TieredStorage::elapsedMs, TieredStorage::discard);
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("remote-tick").factory());
+    private final ScheduledExecutorService timer = TaskRunner.newThreads("remote-tick", 1);
     private final IoThrottle uploading = IoThrottle.of(
             () -> config().map(RemoteStorageConfig::uploadBytesPerSecond).orElse(0L));
     private final CleanerThread cleaner;
@@ -96,9 +97,12 @@ public final class TieredStorage implements AutoCloseable {
         return pool;
     }
 
-    public void start() {
+    public void start(TaskRunner tasks) {
         long tickMs = Math.min(TICK_MS, retentionCheckMs);
-        timer.scheduleWithFixedDelay(this::tick, tickMs, tickMs, TimeUnit.MILLISECONDS);
+        tasks.start(
+                new Task("scheduling the uploads of tiered partitions", Duration.ofMillis(tickMs), this::tick)
+                        .delayed(),
+                timer);
     }
 
     private void tick() {

@@ -12,9 +12,12 @@ import io.barnabas.log.compact.CleanerThread;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.rules.RetentionRule;
 import io.barnabas.log.segment.SegmentLog;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -47,8 +50,8 @@ public final class ReplicaChores implements AutoCloseable {
     private final FilterBuilding filters;
     private final Supplier<? extends List<? extends KeptReplica>> toRetain;
     private long retainedEarlyNs = System.nanoTime();
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
-            2, Thread.ofPlatform().daemon().name("log-upkeep-", 0).factory());
+    private volatile long flushedNs = System.nanoTime();
+    private final ScheduledExecutorService timer = TaskRunner.newThreads("log-upkeep", 2);
 
     /**
      * The intervals and rates of the work.
@@ -83,16 +86,23 @@ public final class ReplicaChores implements AutoCloseable {
     }
 
     /** Starts the work. */
-    public void start() {
+    public void start(TaskRunner tasks) {
         cleaner.start();
         indexRebuild.start();
         scrubber.start();
         filters.start();
         if (pace.flushMode() == FlushMode.ASYNC) {
-            flushWhenDue(worklists.newList(), 0);
+            Supplier<? extends List<? extends KeptReplica>> written = worklists.newList();
+            tasks.start(new Task("syncing the logs", this::flushPause, () -> flushIfDue(written)), timer);
         }
-        every(RECOVERY_POINT_MS, worklists.newList(), KeptReplica::noteRecoveryPoint);
-        every(pace.retentionCheckMs(), toRetain, this::retain);
+        tasks.start(
+                every(
+                        "storing recovery points",
+                        RECOVERY_POINT_MS,
+                        worklists.newList(),
+                        KeptReplica::noteRecoveryPoint),
+                timer);
+        tasks.start(every("applying the retention", pace.retentionCheckMs(), toRetain, this::retain), timer);
     }
 
     /** Applies the retention now, unless this method did so a moment ago. For one thread, while a disk is full. */
@@ -104,23 +114,50 @@ public final class ReplicaChores implements AutoCloseable {
         }
     }
 
-    /** Syncs the written logs once the interval has passed, which is read again each second: it may have been shortened. */
-    private void flushWhenDue(Supplier<? extends List<? extends KeptReplica>> written, long waitedMs) {
-        long intervalMs = pace.flushIntervalMs().getAsLong();
-        if (waitedMs >= intervalMs) {
-            for (KeptReplica replica : written.get()) {
-                replica.sync();
-                // A sync is no change that would bring the replica to the other worklists.
-                replica.noteRecoveryPoint();
-            }
-        }
-        long sinceMs = waitedMs >= intervalMs ? 0 : waitedMs;
-        long pauseMs = Math.min(intervalMs - sinceMs, 1_000);
-        timer.schedule(() -> flushWhenDue(written, sinceMs + pauseMs), pauseMs, TimeUnit.MILLISECONDS);
+    private long untilFlushNs() {
+        return TimeUnit.MILLISECONDS.toNanos(pace.flushIntervalMs().getAsLong()) - (System.nanoTime() - flushedNs);
     }
 
-    private void every(long ms, Supplier<? extends List<? extends KeptReplica>> replicas, Consumer<KeptReplica> chore) {
-        timer.scheduleWithFixedDelay(() -> replicas.get().forEach(chore), ms, ms, TimeUnit.MILLISECONDS);
+    /** The interval is read again each second, since it may have been shortened. */
+    private Duration flushPause() {
+        return Duration.ofNanos(Math.clamp(untilFlushNs(), 0, TimeUnit.SECONDS.toNanos(1)));
+    }
+
+    private void flushIfDue(Supplier<? extends List<? extends KeptReplica>> written) {
+        if (untilFlushNs() <= 0) {
+            try {
+                forEach(written.get(), replica -> {
+                    replica.sync();
+                    // A sync is no change that would bring the replica to the other worklists.
+                    replica.noteRecoveryPoint();
+                });
+            } finally {
+                flushedNs = System.nanoTime();
+            }
+        }
+    }
+
+    private static Task every(
+            String name,
+            long ms,
+            Supplier<? extends List<? extends KeptReplica>> replicas,
+            Consumer<KeptReplica> chore) {
+        return new Task(name, Duration.ofMillis(ms), () -> forEach(replicas.get(), chore)).delayed();
+    }
+
+    /** A worklist names a replica only once, so the failure of one must not skip the others. */
+    private static void forEach(List<? extends KeptReplica> replicas, Consumer<KeptReplica> chore) {
+        RuntimeException first = null;
+        for (KeptReplica replica : replicas) {
+            try {
+                chore.accept(replica);
+            } catch (RuntimeException e) {
+                first = first == null ? new IllegalStateException(replica + ": " + e, e) : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
     }
 
     /** The work of the log cleaner on this node. */
@@ -175,7 +212,6 @@ public final class ReplicaChores implements AutoCloseable {
         filters.close();
         cleaner.close();
         // An interrupt would fail the log that is being synced, which then could not write its last batches.
-        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         timer.shutdown();
     }
 }

@@ -40,6 +40,7 @@ import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import io.barnabas.net.feature.copy.link.status.rules.NodeLinkReport;
 import io.barnabas.net.feature.find.rules.FindQuestion;
 import io.barnabas.net.feature.find.rules.Findings;
+import io.barnabas.tasks.TaskProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +73,13 @@ public final class AdminApis {
             PER_TOPIC,
             ANY_NODE,
             new ReportEnvelopes.Health());
+
+    public static final AdminApi<Nothing, TaskProblem.All> TASK_PROBLEMS = row(
+            "task problems",
+            carrier(DESCRIBE_LOG_DIRS, 2, 10_160, "reports on tasks"),
+            DESCRIBE_CLUSTER,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(Nothing.class, TaskProblem.All.class));
 
     public static final AdminApi<Query, Listing> SET_ASIDE_LIST =
             setAside(DESCRIBE_CLUSTER, new SetAsideEnvelope<>("list", Listing.class));

@@ -10,6 +10,7 @@ import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.offsets.OffsetsView;
 import io.barnabas.net.common.config.NodeSettings;
+import io.barnabas.tasks.TaskRunner;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -75,6 +76,11 @@ public interface Broker {
     /** The view that serves {@code __consumer_offsets}; empty for a broker without a group store. */
     default Optional<OffsetsView> offsetsView() {
         return Optional.empty();
+    }
+
+    /** Runs this node's periodic tasks. */
+    default TaskRunner tasks() {
+        return new TaskRunner();
     }
 
     /** The time on which the nodes agree. */

@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.node.rules.PendingPartitions;
 import io.barnabas.net.node.rules.PendingPartitions.State;
+import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports to the metadata quorum when this node's replicas have all that was committed while the node was away. Only then do
- * they count as in sync, and only then may an operator stop the next node. All state belongs to the thread of its duty.
+ * they count as in sync, and only then may an operator stop the next node. All state belongs to the thread of its task.
  */
 final class CaughtUpReport {
 
@@ -57,8 +58,8 @@ final class CaughtUpReport {
         this.thread = thread;
     }
 
-    Duty duty() {
-        return new Duty("checking whether the replicas have caught up", Duration.ofMillis(200), this::look);
+    Task task() {
+        return new Task("checking whether the replicas have caught up", Duration.ofMillis(200), this::look);
     }
 
     private void look() {

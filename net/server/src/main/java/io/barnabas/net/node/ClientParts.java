@@ -33,6 +33,7 @@ import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.ProtectedListener;
 import io.barnabas.net.raft.ReplicaLinks;
 import io.barnabas.net.tls.Certificates;
+import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +42,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 
@@ -76,17 +76,15 @@ final class ClientParts {
         }
     }
 
-    void watchCertificates(EncryptedListeners encrypted, ScheduledThreadPoolExecutor control) {
+    void watchCertificates(EncryptedListeners encrypted) throws NodeStartException {
         config.raft()
                 .tls()
                 .ifPresent(nodes -> certificates.add(Certificates.in(nodes.certificateChain(), nodes.trusted())));
         certificates.add(encrypted::certificates);
         // Reading files may be slow.
-        new Duty(
-                        "checking the certificates",
-                        Duration.ofDays(1),
-                        () -> Thread.ofVirtual().start(certificates::warn))
-                .repeatOn(control);
+        context.start(
+                new Task("checking the certificates", Duration.ofDays(1), certificates::warn),
+                context.startThread("certificates"));
     }
 
     MarkerWriter markerWriter(
@@ -112,7 +110,8 @@ final class ClientParts {
                         context.clock()::nowMs,
                         context.clock()::isKnown,
                         cluster::isHeard,
-                        budget),
+                        budget,
+                        context.tasks()),
                 markers);
         stopSteps.add("the groups", groups::close);
         return groups;
@@ -142,6 +141,7 @@ final class ClientParts {
                 new PeerRequests(config.nodeId(), nodes, clients),
                 new TopicTraffic(),
                 context.clock(),
+                context.tasks(),
                 context.memory().records(),
                 host,
                 cluster::isCutOff,

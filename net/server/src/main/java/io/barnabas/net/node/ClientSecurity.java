@@ -10,6 +10,7 @@ import io.barnabas.net.broker.security.quota.ClientQuotas;
 import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -38,12 +39,12 @@ final class ClientSecurity {
                 kerberos.isPresent() ? Optional.of(new Kerberos(kerberos.get())) : Optional.empty());
     }
 
-    /** The duty to remove expired delegation tokens. After a proposal that fails, the next step finds them again. */
-    static Duty tokenExpiry(NodeConfig config, MetadataQuorum quorum, ClusterClock clock) {
+    /** The task to remove expired delegation tokens. After a proposal that fails, the next step finds them again. */
+    static Task tokenExpiry(NodeConfig config, MetadataQuorum quorum, ClusterClock clock) {
         long pauseMs =
                 Math.min(SecurityKeys.DELEGATION_CHECK_MS.in(config.broker().explicit()), LONGEST_PAUSE.toMillis());
         AtomicBoolean proposing = new AtomicBoolean();
-        return new Duty("removing expired delegation tokens", Duration.ofMillis(pauseMs), () -> {
+        return new Task("removing expired delegation tokens", Duration.ofMillis(pauseMs), () -> {
             long nowMs = clock.expiryMs();
             boolean due =
                     quorum.image().security().tokens().values().stream().anyMatch(token -> token.isExpired(nowMs));

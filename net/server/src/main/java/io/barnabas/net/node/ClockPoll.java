@@ -4,6 +4,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.clock.ClusterClock;
+import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
@@ -50,8 +51,8 @@ final class ClockPoll {
         }
     }
 
-    Duty duty() {
-        return new Duty("comparing the clocks", PAUSE, () -> {
+    Task task() {
+        return new Task("comparing the clocks", PAUSE, () -> {
             if (!clock.isKnown() || ClusterClock.elapsedMs() - askedMs >= INTERVAL_MS) {
                 ask();
             }

@@ -29,25 +29,24 @@ import io.barnabas.net.node.settings.RaftSettings;
 import io.barnabas.net.raft.RaftTransport;
 import io.barnabas.net.raft.RegisteredPeers;
 import io.barnabas.net.raft.ReplicaLinks;
+import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.apache.ratis.conf.Parameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the parts that make a node a member of its cluster: the metadata quorum, the replicas, the membership and the duties.
+ * Creates the parts that make a node a member of its cluster: the metadata quorum, the replicas, the membership and the tasks.
  * {@link NodeStartup} decides the order.
  */
 final class ClusterParts {
@@ -95,12 +94,16 @@ final class ClusterParts {
                 PROPOSAL_TIMEOUT,
                 config.sessionTimeout(),
                 reason -> giveUp.accept("the metadata directory " + config.metadataDir() + " failed: " + reason),
-                peers));
+                peers,
+                context.tasks()));
         stopSteps.add("the metadata quorum", quorum::close);
         quorum.subscribe(directory::follow);
         quorum.subscribe(peers::follow);
         recovery.attach(quorum);
-        stopSteps.add("the calls to absent nodes", new AbsentNodes(config, recovery, quorum, transport)::close);
+        Optional<Task> greeting = new AbsentNodes(config, recovery, quorum, transport).task();
+        if (greeting.isPresent()) {
+            context.start(greeting.get(), context.startThread("absent-nodes"));
+        }
         return quorum;
     }
 
@@ -152,7 +155,8 @@ final class ClusterParts {
                 context.memory().unpacking(),
                 context.memory().producers(),
                 directories.metadata().logFeatures(),
-                context.clock()));
+                context.clock(),
+                context.tasks()));
         stopSteps.add("the partitions", host::close);
         return host;
     }
@@ -182,14 +186,15 @@ final class ClusterParts {
             DataDirectory directory,
             MetadataQuorum quorum,
             PartitionHost host,
-            ScheduledThreadPoolExecutor control,
+            ScheduledExecutorService control,
             NodeRecovery recovery)
             throws NodeStartException {
         UUID disks = UUID.nameUUIDFromBytes(directory.id().getBytes(StandardCharsets.UTF_8));
         Membership member = new Membership(
                 quorum,
-                control,
-                // After a recovery the configured voters have no vote, and get no entries before they register.
+                context.tasks(),
+                control, // After a recovery the configured voters have no vote, and get no entries before they
+                         // register.
                 config.isVoter() && !recovery.own().isRecovered(),
                 config.sessionTimeout(),
                 new MetadataCommand.RegisterNode(
@@ -210,10 +215,7 @@ final class ClusterParts {
         // Probes begin before the registration, which may need another leader of the quorum.
         NetworkMonitor probes = Objects.requireNonNull(monitor);
         stopSteps.add("the probes of the network", probes::close);
-        ScheduledFuture<?> duty = new NetworkDuty(config.nodeId(), probes, quorum, host, member)
-                .duty()
-                .repeatOn(control);
-        stopSteps.add("the checks of the network", () -> duty.cancel(false));
+        context.start(new NetworkDuty(config.nodeId(), probes, quorum, host, member).task(), control);
         return member;
     }
 
@@ -232,8 +234,8 @@ final class ClusterParts {
         return member != null && member.isBehind();
     }
 
-    /** Starts the background tasks of a registered node: the reconciler and the duties. */
-    void startDuties(NodeBroker broker, Readiness readiness, ListedTopics topics, ScheduledThreadPoolExecutor control)
+    /** Starts the background tasks of a registered node: the reconciler and the periodic ones. */
+    void startTasks(NodeBroker broker, Readiness readiness, ListedTopics topics, ScheduledExecutorService control)
             throws NodeStartException {
         MetadataQuorum quorum = broker.quorum();
         PartitionHost host = broker.partitions();
@@ -244,7 +246,7 @@ final class ClusterParts {
                 dynamic -> dynamic.host(context.storage(), new QuorumLogStarts(quorum)),
                 context::configAt);
         stopSteps.add("the reconciler", reconciler::close);
-        reconciler.start(quorum);
+        reconciler.start(quorum, context.tasks());
         LeaderReports reports = new LeaderReports(config.nodeId(), quorum, host, control);
         stopSteps.add("leader reports", reports::stop);
         IsrController isr = new IsrController(
@@ -255,19 +257,19 @@ final class ClusterParts {
                 config.log().lagTime(),
                 this::network,
                 System::nanoTime);
-        // The work of these duties grows with the number of partitions, and must not delay heartbeats.
-        ScheduledThreadPoolExecutor partitions = context.startDutyThread("partition-duties");
-        List<ScheduledFuture<?>> duties = List.of(
-                reports.start().repeatOn(partitions),
-                new CaughtUpReport(config.nodeId(), context.incarnation(), quorum, host, partitions)
-                        .duty()
-                        .repeatOn(partitions),
-                readiness.duty().repeatOn(partitions),
-                isr.duty().repeatOn(partitions),
-                new SetAsideCleaner(broker).duty().repeatOn(context.startDutyThread("set-aside-cleaner")),
-                topics.duty().repeatOn(control),
-                ClientSecurity.tokenExpiry(config, quorum, context.clock()).repeatOn(control));
-        stopSteps.add("the duties", () -> duties.forEach(duty -> duty.cancel(false)));
+        // The work of these tasks grows with the number of partitions, and must not delay heartbeats.
+        ScheduledExecutorService partitions = context.startThread("partition-tasks");
+        context.start(reports.start(), partitions);
+        context.start(
+                new CaughtUpReport(config.nodeId(), context.incarnation(), quorum, host, partitions).task(),
+                partitions);
+        context.start(readiness.task(), partitions);
+        context.start(isr.task(), partitions);
+        context.start(
+                new SetAsideCleaner(broker).task().hangsAfter(Duration.ofHours(1)),
+                context.startThread("set-aside-cleaner"));
+        context.start(topics.task(), control);
+        context.start(ClientSecurity.tokenExpiry(config, quorum, context.clock()), control);
     }
 
     /** Ends a start that still waits for the quorum. */

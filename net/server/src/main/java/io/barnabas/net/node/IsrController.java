@@ -16,6 +16,7 @@ import io.barnabas.net.node.rules.IsrChange;
 import io.barnabas.net.node.rules.IsrSchedule;
 import io.barnabas.net.node.rules.PreferredLeaderRule;
 import io.barnabas.net.node.settings.NodeConfig.LeaderBalance;
+import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * Keeps the in-sync replicas (ISR) and the leaders of this node's partitions as they should be: proposes to the metadata
  * quorum to add replicas that have caught up and to remove those that are behind or lost, and transfers leadership. All
  * decisions are in the metadata only, so that the next leader goes on with them. It checks the partitions that the {@link
- * IsrSchedule} names, and those with work left over. All state belongs to the thread of its duty.
+ * IsrSchedule} names, and those with work left over. All state belongs to the thread of its task.
  */
 final class IsrController {
 
@@ -91,8 +92,8 @@ final class IsrController {
         this.schedule = new IsrSchedule(nodeId, lagTime.toNanos(), balancedNs);
     }
 
-    Duty duty() {
-        return new Duty("checking the ISR of the partitions that this node leads", Duration.ofMillis(250), this::check);
+    Task task() {
+        return new Task("checking the ISR of the partitions that this node leads", Duration.ofMillis(250), this::check);
     }
 
     private void check() {

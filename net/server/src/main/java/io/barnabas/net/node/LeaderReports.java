@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.MetadataCommand.ElectedLeader;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.PartitionIds;
+import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -73,10 +74,10 @@ final class LeaderReports {
         this.control = control;
     }
 
-    /** Starts to report elections. The returned duty finds earlier and missed ones; it may run on any thread. */
-    Duty start() {
+    /** Starts to report elections. The returned task finds earlier and missed ones; it may run on any thread. */
+    Task start() {
         host.onElected(this::note);
-        return new Duty("looking for elections to report", SWEEP_EVERY, this::sweep);
+        return new Task("looking for elections to report", SWEEP_EVERY, this::sweep);
     }
 
     /** Stops reporting. */

@@ -11,6 +11,7 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.common.config.DefaultReplicationFactor;
 import io.barnabas.net.common.config.ListedTopic;
 import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ final class ListedTopics {
 
     private final MetadataQuorum quorum;
     private final List<ListedTopic> pending;
-    /** The duty's latest attempt; used on the control thread only. */
+    /** The task's latest attempt; used on the control thread only. */
     private CompletableFuture<?> attempt = CompletableFuture.completedFuture(null);
 
     ListedTopics(MetadataQuorum quorum, List<ListedTopic> topics) {
@@ -57,9 +58,9 @@ final class ListedTopics {
         });
     }
 
-    /** Returns the duty that creates the remaining topics. */
-    Duty duty() {
-        return new Duty("creating the topics of " + KEY, PAUSE, () -> {
+    /** Returns the task that creates the remaining topics. */
+    Task task() {
+        return new Task("creating the topics of " + KEY, PAUSE, () -> {
             if (!pending.isEmpty() && attempt.isDone()) {
                 attempt = createPending().exceptionally(error -> {
                     LOG.error("{}", Causes.message(error));

@@ -8,6 +8,8 @@ import io.barnabas.metadata.rules.Refusal;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.Causes;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -42,6 +44,7 @@ final class Membership {
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
 
     private final MetadataQuorum quorum;
+    private final TaskRunner tasks;
     private final ScheduledExecutorService control;
     private final boolean voter;
     private final Duration sessionTimeout;
@@ -73,11 +76,13 @@ final class Membership {
 
     Membership(
             MetadataQuorum quorum,
+            TaskRunner tasks,
             ScheduledExecutorService control,
             boolean voter,
             Duration sessionTimeout,
             MetadataCommand.RegisterNode registration) {
         this.quorum = quorum;
+        this.tasks = tasks;
         this.control = control;
         this.voter = voter;
         this.sessionTimeout = sessionTimeout;
@@ -139,7 +144,7 @@ final class Membership {
      */
     CompletableFuture<Void> join(Duration heartbeatInterval) {
         control.execute(this::register);
-        new Duty("sending a heartbeat", heartbeatInterval, this::heartbeat).repeatOn(control);
+        tasks.start(new Task("sending a heartbeat", heartbeatInterval, this::heartbeat), control);
         return joined;
     }
 

@@ -8,6 +8,7 @@ import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.net.broker.network.NetworkMonitor;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.network.rules.RouteTable;
+import io.barnabas.tasks.Task;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +48,8 @@ final class NetworkDuty {
         this.membership = membership;
     }
 
-    Duty duty() {
-        return new Duty("checking the network", NetworkMonitor.TICK, this::check);
+    Task task() {
+        return new Task("checking the network", NetworkMonitor.TICK, this::check);
     }
 
     private void check() {

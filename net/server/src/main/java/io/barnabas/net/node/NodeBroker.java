@@ -17,6 +17,7 @@ import io.barnabas.net.broker.Transactions;
 import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.offsets.OffsetsView;
+import io.barnabas.tasks.TaskRunner;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -32,6 +33,7 @@ record NodeBroker(
         Peers peers,
         TopicTraffic traffic,
         ClusterClock clock,
+        TaskRunner tasks,
         RecordMemory recordMemory,
         PartitionHost partitions,
         BooleanSupplier cutOff,

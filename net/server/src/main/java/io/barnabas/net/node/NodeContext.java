@@ -5,9 +5,11 @@ import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.NodeMemory;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import io.netty.util.internal.PlatformDependent;
 import java.util.UUID;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * The values that all steps of a node's start share.
@@ -21,6 +23,7 @@ record NodeContext(
         NodeMemory memory,
         ClusterStorage storage,
         ClusterClock clock,
+        TaskRunner tasks,
         StopSteps stopSteps) {
 
     static NodeContext of(NodeConfig config, StopSteps stopSteps) {
@@ -30,6 +33,7 @@ record NodeContext(
                 NodeMemory.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory(), config),
                 new ClusterStorage(),
                 new ClusterClock(),
+                new TaskRunner(),
                 stopSteps);
     }
 
@@ -37,12 +41,15 @@ record NodeContext(
         return new DynamicConfig(image, config.nodeId(), config.broker().explicit());
     }
 
-    /** Starts a thread for periodic duties, which must not touch disks. */
-    ScheduledThreadPoolExecutor startDutyThread(String name) throws NodeStartException {
-        ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
-                1, Thread.ofPlatform().daemon().name(name).factory());
-        thread.setRemoveOnCancelPolicy(true);
+    /** Starts a thread that tasks share. None of them may wait for a disk or for another node: a late heartbeat has the node fenced. */
+    ScheduledExecutorService startThread(String name) throws NodeStartException {
+        ScheduledExecutorService thread = TaskRunner.newThreads(name, 1);
         stopSteps.add("the thread " + name, thread::shutdownNow);
         return thread;
+    }
+
+    /** Starts a task, which stops before the parts that were opened earlier. */
+    void start(Task task, ScheduledExecutorService thread) throws NodeStartException {
+        stopSteps.add(task.name(), tasks.start(task, thread)::stop);
     }
 }

@@ -11,6 +11,7 @@ import io.barnabas.net.broker.connection.RequestLatencies;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.health.HealthCheck;
+import io.barnabas.net.broker.health.TaskSurvey;
 import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.Router;
 import io.barnabas.net.broker.metrics.NodeMetrics;
@@ -34,11 +35,13 @@ import io.barnabas.net.feature.share.ShareFeature;
 import io.barnabas.net.feature.telemetry.TelemetryFeature;
 import io.barnabas.net.feature.tier.TierFeature;
 import io.barnabas.net.tls.Certificates;
+import io.barnabas.tasks.TaskProblem;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -109,6 +112,13 @@ public final class NodeServices {
                 monitoring.certificates(),
                 monitoring.byPartition());
         extensions.admin().serve(AdminApis.HEALTH, (context, _) -> health.verdict(context.access()));
+        extensions
+                .admin()
+                .serve(
+                        AdminApis.TASK_PROBLEMS,
+                        (_, _) -> CompletableFuture.completedFuture(
+                                new TaskProblem.All(broker.tasks().problems())));
+        extensions.findings().add(new TaskSurvey(broker));
         new SetAsideRequests(broker).register(extensions.admin());
 
         AccessControl access = options.access();

@@ -31,8 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,12 +89,12 @@ final class NodeStartup {
         DataDirectories directories = DataDirectories.open(config);
         stopSteps.add("the data directories", directories::close);
         NodeRecovery recovery = NodeRecovery.open(directories, owner::giveWayToRecovery);
-        ScheduledThreadPoolExecutor control = context.startDutyThread("node-control");
+        ScheduledExecutorService control = context.startThread("node-control");
         clients.requireFreePorts();
         EncryptedListeners encrypted = new EncryptedListeners(config);
         stopSteps.add("the certificates", encrypted::close);
         NodeSite site = NodeSite.bind(config.http(), encrypted.first(), () -> obstacle, stopSteps);
-        clients.watchCertificates(encrypted, control);
+        clients.watchCertificates(encrypted);
 
         obstacle = "the node is starting: reading its metadata";
         MetadataQuorum quorum = cluster.openQuorum(directories.metadata(), recovery);
@@ -140,8 +139,7 @@ final class NodeStartup {
         recovery.registered();
         ClockPoll clocks = new ClockPoll(broker);
         clocks.awaitComparison();
-        ScheduledFuture<?> polling = clocks.duty().repeatOn(control);
-        stopSteps.add("the comparison of the clocks", () -> polling.cancel(false));
+        context.start(clocks.task(), control);
         await(FirstUsers.bringIn(config.metadataDir(), quorum));
         ListedTopics topics = new ListedTopics(
                 quorum, NodeKeys.CREATE_TOPICS.in(config.broker().explicit()));
@@ -153,7 +151,7 @@ final class NodeStartup {
             RecoveryFinisher finisher = new RecoveryFinisher(broker, progress);
             stopSteps.add("the recovery", finisher::close);
             await(finisher.chosen());
-            cluster.startDuties(broker, readiness, topics, control);
+            cluster.startTasks(broker, readiness, topics, control);
             await(finisher.finished());
         } else {
             new RecoveredOffsets(broker).limitToReturnedLogs();
@@ -166,7 +164,7 @@ final class NodeStartup {
                 Duration.ofNanos(System.nanoTime() - begun).toMillis());
 
         if (!isRecovering) {
-            cluster.startDuties(broker, readiness, topics, control);
+            cluster.startTasks(broker, readiness, topics, control);
         }
         for (Feature feature : services.features()) {
             stopSteps.add(feature.getClass().getSimpleName(), feature::stop);

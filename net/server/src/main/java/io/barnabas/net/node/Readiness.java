@@ -9,6 +9,7 @@ import io.barnabas.net.broker.health.LocalDisks;
 import io.barnabas.net.node.rules.PendingPartitions;
 import io.barnabas.net.node.rules.ReadinessRule;
 import io.barnabas.net.node.rules.ReadinessRule.Progress;
+import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class Readiness {
 
     private final Broker broker;
     private final PartitionHost host;
-    /** Belongs to the thread of the duty. */
+    /** Belongs to the thread of the task. */
     private final ReadinessRule rule;
 
     private long checkedNs = System.nanoTime();
@@ -37,8 +38,8 @@ final class Readiness {
     }
 
     /** The periodic check of the replicas; it must not begin before the node has registered. */
-    Duty duty() {
-        return new Duty("checking whether the node is ready", Duration.ofMillis(200), this::check);
+    Task task() {
+        return new Task("checking whether the node is ready", Duration.ofMillis(200), this::check);
     }
 
     private void check() {

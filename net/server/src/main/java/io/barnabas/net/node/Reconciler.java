@@ -12,6 +12,8 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.net.node.rules.ErasureRule;
 import io.barnabas.net.node.rules.ReconcilePlan;
 import io.barnabas.net.node.rules.ReconcilePlan.Action;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +25,6 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -62,8 +63,7 @@ final class Reconciler implements AutoCloseable {
     private final PartitionHost host;
     private final Function<DynamicConfig, DynamicHostConfig> hostConfigs;
     private final Function<MetadataImage, DynamicConfig> configs;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("reconciler").factory());
+    private final ScheduledExecutorService thread = TaskRunner.newThreads("reconciler", 1);
     private final AtomicBoolean planScheduled = new AtomicBoolean();
     private final Map<UUID, PartitionSpec> told = new HashMap<>();
     private final SequencedMap<UUID, Action> steps = new LinkedHashMap<>();
@@ -98,13 +98,13 @@ final class Reconciler implements AutoCloseable {
     }
 
     /** Subscribes to the quorum's images. */
-    void start(MetadataQuorum quorum) {
+    void start(MetadataQuorum quorum, TaskRunner tasks) {
         subscription = quorum.subscribe(this::offer);
-        Runnable sweep = () -> {
+        Task.Step sweep = () -> {
             planAll = true;
             planSoon();
         };
-        thread.scheduleWithFixedDelay(sweep, SWEEP_EVERY.toMillis(), SWEEP_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        tasks.start(new Task("reconciling the replicas with the metadata", SWEEP_EVERY, sweep).delayed(), thread);
     }
 
     /** Takes a new image. Older ones that were not looked at yet are skipped, since the newest is complete. */

@@ -7,6 +7,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.node.rules.ErasureRule;
 import io.barnabas.net.node.rules.ErasureRule.LeaderReport;
+import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,8 +42,8 @@ final class SetAsideCleaner {
         this.store = broker.partitions().setAside();
     }
 
-    Duty duty() {
-        return new Duty("checking the files that were set aside", PAUSE, this::pass);
+    Task task() {
+        return new Task("checking the files that were set aside", PAUSE, this::pass);
     }
 
     private void pass() {

@@ -15,6 +15,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.connection.testing.FakeHost;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
 import io.barnabas.net.broker.connection.testing.FakeReplica;
+import io.barnabas.tasks.TaskRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +71,7 @@ class CaughtUpReportTest {
     }
 
     private void watch() {
-        new CaughtUpReport(1, INCARNATION, quorum, host, control).duty().repeatOn(control);
+        new TaskRunner().start(new CaughtUpReport(1, INCARNATION, quorum, host, control).task(), control);
     }
 
     /** The reconciler makes a replica of each of the topic's partitions. */
@@ -128,7 +129,7 @@ class CaughtUpReportTest {
     void doesNotSpeakForAnotherProcessOfTheNode() {
         open(0);
         open(1);
-        new CaughtUpReport(1, new UUID(1, 2), quorum, host, control).duty().repeatOn(control);
+        new TaskRunner().start(new CaughtUpReport(1, new UUID(1, 2), quorum, host, control).task(), control);
 
         staysBehind();
         assertThat(node().incarnation()).isEqualTo(INCARNATION);

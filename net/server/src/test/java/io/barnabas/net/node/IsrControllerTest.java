@@ -1,6 +1,7 @@
 package io.barnabas.net.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -16,6 +17,7 @@ import io.barnabas.net.broker.network.rules.Route;
 import io.barnabas.net.broker.network.rules.RouteState;
 import io.barnabas.net.broker.network.rules.RouteTable;
 import io.barnabas.net.node.settings.NodeConfig.LeaderBalance;
+import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -39,9 +41,9 @@ class IsrControllerTest {
     private final CountingHost host = new CountingHost(quorum);
     private long nowNs;
     private NetworkState network = NetworkState.UNKNOWN;
-    private final Duty duty = new IsrController(
+    private final Task task = new IsrController(
                     1, quorum, host, new LeaderBalance(true, BALANCE_EVERY), LAG_TIME, () -> network, () -> nowNs)
-            .duty();
+            .task();
 
     private void lead(int partitions, Integer... replicas) {
         quorum.apply(new MetadataCommand.CreateTopic(
@@ -49,14 +51,14 @@ class IsrControllerTest {
         quorum.apply(new MetadataCommand.LeadersElected(IntStream.range(0, partitions)
                 .mapToObj(number -> new ElectedLeader(TOPIC, number, 1, 0))
                 .toList()));
-        run(duty.pause());
+        run(task.pause().get());
         host.lookups.set(0);
     }
 
     private void run(Duration time) {
-        for (long left = time.dividedBy(duty.pause()); left > 0; left--) {
-            nowNs += duty.pause().toNanos();
-            duty.step().run();
+        for (long left = time.dividedBy(task.pause().get()); left > 0; left--) {
+            nowNs += task.pause().get().toNanos();
+            assertThatCode(task.step()::run).doesNotThrowAnyException();
         }
     }
 
@@ -149,7 +151,7 @@ class IsrControllerTest {
 
         quorum.apply(new MetadataCommand.FenceNode(
                 2, quorum.image().node(2).orElseThrow().epoch()));
-        run(duty.pause());
+        run(task.pause().get());
 
         assertThat(withVoters(1)).isEqualTo(1);
     }
@@ -165,7 +167,7 @@ class IsrControllerTest {
 
         quorum.apply(new MetadataCommand.FenceNode(
                 2, quorum.image().node(2).orElseThrow().epoch()));
-        run(duty.pause());
+        run(task.pause().get());
 
         assertThat(membersOfFirst().next()).isEmpty();
         assertThat(withVoters(1, 2, 3)).isEqualTo(1);
@@ -186,7 +188,7 @@ class IsrControllerTest {
         assertThat(withVoters(1, 2)).as("this node is the one with the fault").isEqualTo(1);
 
         network = withRoutes(Map.of(2, cut));
-        run(duty.pause());
+        run(task.pause().get());
         assertThat(withVoters(1)).isEqualTo(1);
     }
 
@@ -234,7 +236,7 @@ class IsrControllerTest {
     /** The clock stands still, so that no sweep helps. */
     private void awaitTransfers(int count) {
         await().atMost(TIMEOUT).pollInSameThread().until(() -> {
-            duty.step().run();
+            assertThatCode(task.step()::run).doesNotThrowAnyException();
             return host.transfers.size() == count;
         });
     }

@@ -1,6 +1,7 @@
 package io.barnabas.net.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.metadata.rules.MetadataCommand;
@@ -71,7 +72,7 @@ class LeaderReportsTest {
         create(1);
         host.elect(FIRST, 1);
 
-        reports.start().step().run();
+        assertThatCode(reports.start().step()::run).doesNotThrowAnyException();
 
         awaitShown(1, 1);
     }

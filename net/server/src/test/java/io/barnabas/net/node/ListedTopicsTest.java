@@ -1,6 +1,7 @@
 package io.barnabas.net.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +9,7 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.tasks.Task;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -69,8 +71,8 @@ class ListedTopicsTest {
 
     @Test
     void aTopicWaitsForItsNodesAndADeletedOneStaysAway() {
-        Duty duty = start("wide:1:4,narrow:1:1").duty();
-        duty.step().run();
+        Task task = start("wide:1:4,narrow:1:1").task();
+        assertThatCode(task.step()::run).doesNotThrowAnyException();
         assertThat(topic("wide")).isEmpty();
         broker.quorum()
                 .apply(new MetadataCommand.DeleteTopic(
@@ -79,7 +81,7 @@ class ListedTopicsTest {
         broker.register(4, 9094);
 
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
-            duty.step().run();
+            assertThatCode(task.step()::run).doesNotThrowAnyException();
             return topic("wide").isPresent();
         });
         assertThat(topic("narrow")).isEmpty();

@@ -9,6 +9,7 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.Endpoint;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
+import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ class MembershipTest {
     private Membership membership() {
         return new Membership(
                 quorum,
+                new TaskRunner(),
                 control,
                 true,
                 SESSION,

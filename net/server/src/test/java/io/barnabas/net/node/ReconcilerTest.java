@@ -16,6 +16,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.connection.testing.FakeQuorum;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.broker.objectstore.QuorumLogStarts;
+import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -46,7 +47,7 @@ class ReconcilerTest {
 
     @BeforeEach
     void start() {
-        reconciler.start(quorum);
+        reconciler.start(quorum, new TaskRunner());
     }
 
     @AfterEach

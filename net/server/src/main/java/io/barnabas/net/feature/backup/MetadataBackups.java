@@ -11,6 +11,8 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.objectstore.BackupStatus;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.common.config.DynamicKeys;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -19,7 +21,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class MetadataBackups implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MetadataBackups.class);
-    private static final long TICK_MS = 500;
+    private static final Duration TICK = Duration.ofMillis(500);
     private static final long MAX_SWEEP_PAUSE_MS = Duration.ofHours(1).toMillis();
     private static final long RETRY_MS = 10_000;
     /** Changes of topics cause one backup in this time, after a burst of {@link #BURST}. */
@@ -44,8 +45,7 @@ public final class MetadataBackups implements AutoCloseable {
     private final Broker broker;
     private final MetadataQuorum quorum;
     private final ClusterStorage storage;
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
-            2, Thread.ofPlatform().daemon().name("backup-", 0).factory());
+    private final ScheduledExecutorService threads = TaskRunner.newThreads("backup", 2);
 
     private volatile @Nullable Tenure tenure;
 
@@ -82,23 +82,13 @@ public final class MetadataBackups implements AutoCloseable {
 
     /** Starts the duty, which does nothing while the cluster has no store or another node leads the quorum. */
     void start() {
-        repeat(this::writeIfDue);
-        repeat(this::sweepIfDue);
+        repeat(new Task("backing up the metadata", TICK, this::writeIfDue).hangsAfter(Duration.ofHours(1)));
+        repeat(new Task("purging the remote storage", TICK, this::sweepIfDue).hangsAfter(Duration.ofDays(1)));
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored")
-    private void repeat(Runnable step) {
-        threads.scheduleWithFixedDelay(
-                () -> {
-                    try {
-                        step.run();
-                    } catch (RuntimeException e) {
-                        LOG.error("the metadata backup failed", e);
-                    }
-                },
-                TICK_MS,
-                TICK_MS,
-                TimeUnit.MILLISECONDS);
+    /** On other nodes than the leader, {@link #current} ends the tenure. */
+    private void repeat(Task task) {
+        broker.tasks().start(task.delayed().onlyWhile(broker::leadsQuorum, this::current), threads);
     }
 
     private static long ticksMs() {

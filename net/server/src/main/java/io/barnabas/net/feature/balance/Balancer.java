@@ -17,15 +17,16 @@ import io.barnabas.net.feature.balance.rules.NodeLoad;
 import io.barnabas.net.feature.balance.rules.NodeWatch;
 import io.barnabas.net.feature.balance.rules.Orders.RefusedOrderException;
 import io.barnabas.net.feature.balance.rules.Picture;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,8 +51,7 @@ public final class Balancer implements AutoCloseable {
     private static final int MOST_WAITING_REQUESTS = 32;
 
     private final Broker broker;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("balancer").factory());
+    private final ScheduledExecutorService thread = TaskRunner.newThreads("balancer", 1);
     private final Semaphore waitingRequests = new Semaphore(MOST_WAITING_REQUESTS);
     private final NodeWatch nodeWatch = new NodeWatch(0);
     private final Voters voters;
@@ -79,7 +79,11 @@ public final class Balancer implements AutoCloseable {
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(this::tickOrLog, 0, TICK_MS, TimeUnit.MILLISECONDS);
+        broker.tasks()
+                .start(
+                        new Task("balancing", Duration.ofMillis(TICK_MS), this::tickOrWait)
+                                .hangsAfter(Duration.ofMinutes(10)),
+                        thread);
     }
 
     private static long clockMs() {
@@ -104,17 +108,12 @@ public final class Balancer implements AutoCloseable {
                 nodeWatch.stableMs(quorumClockMs));
     }
 
-    private void tickOrLog() {
+    /** A missing quorum is reported elsewhere, and is no failure of the balancer. */
+    private void tickOrWait() throws InterruptedException {
         try {
             tick();
         } catch (ExecutionException e) {
             LOG.info("the balancer is waiting for the metadata quorum: {}", Causes.message(e));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
-            if (!thread.isShutdown()) {
-                LOG.error("a balancer round failed; the next round starts from scratch", e);
-            }
         }
     }
 

@@ -6,10 +6,11 @@ import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.metrics.NodeMetrics;
 import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.broker.security.login.Mechanisms;
+import io.barnabas.tasks.Task;
+import io.barnabas.tasks.TaskRunner;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /** The web console with the manual, and the HTTP routes for topics, records, nodes and settings. */
 public final class ConsoleFeature implements Feature {
@@ -20,8 +21,7 @@ public final class ConsoleFeature implements Feature {
     private final NodeMetrics metrics;
     private final Optional<Mechanisms> logins;
     private final History history;
-    private final ScheduledExecutorService recorder = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("history").factory());
+    private final ScheduledExecutorService recorder = TaskRunner.newThreads("history", 1);
 
     /** @param logins the mechanisms by which HTTP requests are authenticated; empty when none are */
     public ConsoleFeature(Broker broker, RecordAccess records, NodeMetrics metrics, Optional<Mechanisms> logins) {
@@ -55,7 +55,11 @@ public final class ConsoleFeature implements Feature {
     /** Records traffic and lags, also on a node without an HTTP listener: the consoles of other nodes show them. */
     @Override
     public void start() {
-        recorder.scheduleAtFixedRate(history::remember, 0, History.STEP_S, TimeUnit.SECONDS);
+        broker.tasks()
+                .start(
+                        new Task("recording traffic and lags", Duration.ofSeconds(History.STEP_S), history::remember)
+                                .atFixedRate(),
+                        recorder);
     }
 
     @Override

@@ -10,15 +10,16 @@ import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.delay.rules.Listing;
 import io.barnabas.net.feature.delay.rules.Place;
+import io.barnabas.tasks.RunningTask;
+import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -33,14 +34,20 @@ public final class Schedulers implements AutoCloseable {
     /** The longest time until a change of leadership is noticed that the metadata do not show yet. */
     private static final long POLL_MS = 200;
 
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
     private final Broker broker;
     private final Map<String, ScheduleCondition> conditions;
     private final Path directory;
     private final ProducerIds producerIds;
     private final Map<UUID, Scheduler> running = new ConcurrentHashMap<>();
-    private final Semaphore wake = new Semaphore(0);
+    private final UnopenedSchedules unopened;
     private MetadataQuorum.@Nullable Subscription subscription;
-    private @Nullable Thread supervisor;
+    private @Nullable RunningTask supervisor;
+
+    /** Open while schedulers run. Used by the supervisor, and by {@link #close} after that has ended. */
+    private Scheduler.@Nullable Shared shared;
+
     private volatile boolean isClosed;
 
     /** @param directory holds the indexes, and nothing that is needed after a restart */
@@ -48,6 +55,7 @@ public final class Schedulers implements AutoCloseable {
         this.conditions = conditions;
         this.broker = broker;
         this.directory = directory;
+        this.unopened = new UnopenedSchedules(broker, conditions);
         this.producerIds = new ProducerIds(broker.quorum(), broker.nodeId());
     }
 
@@ -89,62 +97,52 @@ public final class Schedulers implements AutoCloseable {
 
     private synchronized void changed(MetadataImage image) {
         if (supervisor != null) {
-            wake.release();
+            var _ = supervisor.runNow();
         } else if (!isClosed && scheduleTopics(image).findAny().isPresent()) {
-            supervisor = Thread.ofVirtual().name("schedulers").start(this::supervise);
+            supervisor = broker.tasks()
+                    .start(
+                            new Task(
+                                    "starting and stopping delayed delivery",
+                                    Duration.ofMillis(POLL_MS),
+                                    this::supervise),
+                            "schedulers");
         }
     }
 
     private void supervise() {
-        UnopenedSchedules unopened = new UnopenedSchedules(broker, conditions);
-        try (RocksStore.Memory memory = new RocksStore.Memory()) {
-            Scheduler.Shared shared = new Scheduler.Shared(broker, conditions, producerIds, directory, memory);
-            while (goesOn()) {
-                scheduleTopics(broker.quorum().image())
-                        .filter(topic -> !isClosed && !running.containsKey(topic.id()))
-                        .flatMap(topic -> Term.of(broker, topic.id()).stream())
-                        .forEach(term -> {
-                            Scheduler scheduler = new Scheduler(shared, term);
-                            scheduler.start();
-                            running.put(term.scheduleId(), scheduler);
-                        });
-                MetadataImage image = broker.quorum().image();
-                unopened.report(image, scheduleTopics(image));
-                awaitChange();
-            }
-            unopened.report(broker.quorum().image(), Stream.empty());
-        }
-    }
-
-    private void awaitChange() {
-        try {
-            if (wake.tryAcquire(isClosed ? 1 : POLL_MS, TimeUnit.MILLISECONDS)) {
-                wake.drainPermits();
-            }
-        } catch (InterruptedException e) {
-            // The shared memory must outlive the schedulers, so the supervisor ends only after them.
-            isClosed = true;
-        }
-    }
-
-    private boolean goesOn() {
-        running.values().stream()
-                .filter(scheduler -> isClosed || !scheduler.isActive())
-                .forEach(Scheduler::stop);
+        running.values().stream().filter(scheduler -> !scheduler.isActive()).forEach(Scheduler::stop);
         running.values().removeIf(scheduler -> !scheduler.thread().isAlive());
-        synchronized (this) {
-            if (running.isEmpty()
-                    && (isClosed
-                            || scheduleTopics(broker.quorum().image()).findAny().isEmpty())) {
-                supervisor = null;
-            }
-            return supervisor != null;
+        MetadataImage image = broker.quorum().image();
+        scheduleTopics(image)
+                .filter(topic -> !isClosed && !running.containsKey(topic.id()))
+                .flatMap(topic -> Term.of(broker, topic.id()).stream())
+                .forEach(term -> {
+                    Scheduler scheduler = new Scheduler(shared(), term);
+                    scheduler.start();
+                    running.put(term.scheduleId(), scheduler);
+                });
+        unopened.report(image, scheduleTopics(image));
+        releaseIfIdle();
+    }
+
+    private Scheduler.Shared shared() {
+        if (shared == null) {
+            shared = new Scheduler.Shared(broker, conditions, producerIds, directory, new RocksStore.Memory());
+        }
+        return shared;
+    }
+
+    /** The shared memory must outlive the schedulers. */
+    private void releaseIfIdle() {
+        if (shared != null && running.isEmpty()) {
+            shared.memory().close();
+            shared = null;
         }
     }
 
     @Override
     public void close() {
-        Thread last;
+        RunningTask last;
         MetadataQuorum.Subscription begun;
         synchronized (this) {
             isClosed = true;
@@ -154,11 +152,22 @@ public final class Schedulers implements AutoCloseable {
         if (begun != null) {
             begun.close();
         }
-        wake.release();
+        if (last != null) {
+            last.stop().join();
+        }
+        long deadlineNs = System.nanoTime() + STOP_TIMEOUT.toNanos();
         try {
-            if (last != null && !last.join(Duration.ofSeconds(5))) {
-                LOG.warn("a scheduler is still waiting for another node");
+            for (Scheduler scheduler : List.copyOf(running.values())) {
+                scheduler.stop();
             }
+            for (Scheduler scheduler : List.copyOf(running.values())) {
+                if (!scheduler.thread().join(Duration.ofNanos(deadlineNs - System.nanoTime()))) {
+                    LOG.warn("a scheduler is still waiting for another node");
+                    return;
+                }
+            }
+            running.clear();
+            releaseIfIdle();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

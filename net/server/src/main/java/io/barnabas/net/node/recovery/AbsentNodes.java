@@ -7,10 +7,14 @@ import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.RaftSettings;
 import io.barnabas.net.raft.RecoveryGate;
+import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.slf4j.Logger;
@@ -20,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * The duty of the quorum's leader to connect to the nodes that may not know of the last recovery: survivors that have not come
  * back yet, and for a month those that were shut out. The hello tells them; their answers do not matter.
  */
-public final class AbsentNodes implements AutoCloseable {
+public final class AbsentNodes {
 
     private static final Logger LOG = LoggerFactory.getLogger(AbsentNodes.class);
     private static final Duration PAUSE = Duration.ofSeconds(10);
@@ -31,7 +35,6 @@ public final class AbsentNodes implements AutoCloseable {
     private final MetadataQuorum quorum;
     private final RecoveryGate gate;
     private final Parameters ofQuorum;
-    private final Thread thread;
 
     /**
      * Starts the duty, which ends at once in a cluster without a recent recovery.
@@ -43,21 +46,17 @@ public final class AbsentNodes implements AutoCloseable {
         this.quorum = quorum;
         this.gate = gate;
         this.ofQuorum = ofQuorum;
-        long untilMs = gate.own().timeMs() + PERIOD.toMillis();
-        this.thread = Thread.ofVirtual().name("absent-nodes").start(() -> run(untilMs));
     }
 
-    private void run(long untilMs) {
-        try {
-            while (System.currentTimeMillis() < untilMs) {
-                if (quorum.status().leader() == config.nodeId()) {
-                    greet();
-                }
-                Thread.sleep(RecoveryState.of(quorum.image()).isUnfinished() ? UNFINISHED_PAUSE : PAUSE);
-            }
-        } catch (InterruptedException e) {
-            LOG.debug("the node is stopping", e);
-        }
+    /** Returns the task; empty if the quorum was never recovered, or long ago. */
+    public Optional<Task> task() {
+        long untilMs = gate.own().timeMs() + PERIOD.toMillis();
+        BooleanSupplier isRecent = () -> System.currentTimeMillis() < untilMs;
+        Supplier<Duration> pause = () -> RecoveryState.of(quorum.image()).isUnfinished() ? UNFINISHED_PAUSE : PAUSE;
+        return Optional.of(new Task("notifying absent nodes of the recovery", pause, this::greet)
+                        .onlyWhile(
+                                () -> isRecent.getAsBoolean() && quorum.status().leader() == config.nodeId()))
+                .filter(_ -> isRecent.getAsBoolean());
     }
 
     private void greet() {
@@ -82,10 +81,5 @@ public final class AbsentNodes implements AutoCloseable {
                 .filter(node -> !node.fenced())
                 .forEach(node -> absent.values().removeIf(node.metadataAddress()::equals));
         return absent;
-    }
-
-    @Override
-    public void close() {
-        thread.interrupt();
     }
 }

@@ -46,6 +46,9 @@ public record Finding(
         NETWORK_FAULT,
         CLOCK_WRONG,
         TRANSACTION_HANGING,
+
+        /** A background task of a node keeps failing, or hangs. */
+        TASK_FAILING,
         /** A problem of the connection from a command to the nodes, or a kind of a later release. */
         @JsonEnumDefaultValue
         OTHER

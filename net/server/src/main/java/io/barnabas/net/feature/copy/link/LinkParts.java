@@ -26,7 +26,7 @@ final class LinkParts implements AutoCloseable {
     LinkParts(Broker broker, LinkReporters reporters) {
         LOG.info("node {} is starting its link service", broker.nodeId());
         reverser = keep(new Reverser(broker, reporters));
-        keep(LinkCheckpoints.start(broker));
+        opened.push(broker.tasks().start(LinkCheckpoints.task(broker), "link-checkpoints")::interrupt);
         Synchronizer synchronizer = keep(new Synchronizer(broker, reporters));
         LinkFetchers fetchers = keep(new LinkFetchers(broker, reporters));
         failovers = keep(new Failovers(broker, fetchers::stopped, synchronizer::synchronizeNow));

@@ -5,11 +5,11 @@ import io.barnabas.metadata.rules.image.ConfigResource;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.GroupConfigs;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.barnabas.tasks.RunningTask;
+import io.barnabas.tasks.Task;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the dead letters that former leaders of this node's partitions have left unwritten, and opens those partitions, which
@@ -17,13 +17,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class LetterSearch implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LetterSearch.class);
     private static final long PAUSE_S = 10;
 
     private final Broker broker;
     private final SharedPartitions partitions;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("dead-letter-search").factory());
+    private volatile @Nullable RunningTask task;
 
     public LetterSearch(Broker broker, ShareSessions sessions) {
         this.broker = broker;
@@ -31,26 +29,25 @@ public final class LetterSearch implements AutoCloseable {
     }
 
     public void start() {
-        var _ = timer.scheduleWithFixedDelay(this::search, 0, PAUSE_S, TimeUnit.SECONDS);
+        task = broker.tasks()
+                .start(
+                        new Task("searching for unwritten dead letters", Duration.ofSeconds(PAUSE_S), this::search),
+                        "dead-letter-search");
     }
 
     private void search() {
-        try {
-            MetadataImage image = broker.quorum().image();
-            image.configs().forEach((resource, settings) -> {
-                if (resource instanceof ConfigResource.Group(String group)
-                        && !settings.getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC.name(), "")
-                                .isEmpty()) {
-                    int limit = ShareSettings.of(broker, group).limits().maxDeliveries();
-                    broker.quorum().groupRecords().progress(group).stream()
-                            .filter(progress ->
-                                    progress.runs().stream().anyMatch(run -> !run.done() && run.deliveries() >= limit))
-                            .forEach(progress -> open(image, progress));
-                }
-            });
-        } catch (RuntimeException e) {
-            LOG.warn("the search for unwritten dead letters failed; retrying in {} s", PAUSE_S, e);
-        }
+        MetadataImage image = broker.quorum().image();
+        image.configs().forEach((resource, settings) -> {
+            if (resource instanceof ConfigResource.Group(String group)
+                    && !settings.getOrDefault(GroupConfigs.DEAD_LETTER_TOPIC.name(), "")
+                            .isEmpty()) {
+                int limit = ShareSettings.of(broker, group).limits().maxDeliveries();
+                broker.quorum().groupRecords().progress(group).stream()
+                        .filter(progress ->
+                                progress.runs().stream().anyMatch(run -> !run.done() && run.deliveries() >= limit))
+                        .forEach(progress -> open(image, progress));
+            }
+        });
     }
 
     private void open(MetadataImage image, ShareProgress progress) {
@@ -69,6 +66,6 @@ public final class LetterSearch implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.close();
+        Optional.ofNullable(task).ifPresent(running -> running.stop().join());
     }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.net.feature.copy.link.failover;
 
-import io.barnabas.metadata.QuorumStatus;
 import io.barnabas.metadata.rules.LinkCommand;
 import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.metadata.rules.image.MetadataImage;
@@ -14,6 +13,8 @@ import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainOrder;
 import io.barnabas.net.feature.copy.link.failover.rules.DrainProgress;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
+import io.barnabas.tasks.RunningTask;
+import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ final class Drains implements AutoCloseable {
     private final Failover failover;
     private final Function<String, CompletableFuture<SyncReport>> synchronizer;
     private final Map<UUID, Slot> slots = new ConcurrentHashMap<>();
-    private final Thread inspector;
+    private final RunningTask inspector;
     private volatile boolean isClosed;
 
     /** The work for one link. */
@@ -74,11 +75,12 @@ final class Drains implements AutoCloseable {
         this.broker = broker;
         this.failover = failover;
         this.synchronizer = synchronizer;
-        this.inspector = Thread.ofVirtual().name("link-drains").unstarted(this::inspectAlways);
-    }
-
-    void start() {
-        inspector.start();
+        this.inspector = broker.tasks()
+                .start(
+                        new Task("looking for abandoned drains of links", TICK, this::inspectAll)
+                                .delayed()
+                                .onlyWhile(this::leads),
+                        "link-drains");
     }
 
     /** Begins the drain of an order unless it runs already, and returns its progress. */
@@ -107,7 +109,7 @@ final class Drains implements AutoCloseable {
     }
 
     private boolean leads() {
-        return !isClosed && broker.quorum().status().leader() == broker.nodeId();
+        return !isClosed && broker.leadsQuorum();
     }
 
     private void requireLeader() {
@@ -217,22 +219,10 @@ final class Drains implements AutoCloseable {
         return true;
     }
 
-    private void inspectAlways() {
-        try {
-            while (!isClosed) {
-                Thread.sleep(TICK);
-                QuorumStatus quorum = broker.quorum().status();
-                MetadataImage image = broker.quorum().image();
-                slots.keySet()
-                        .removeIf(
-                                id -> broker.quorum().image().links().withId(id).isEmpty());
-                if (quorum.leader() == broker.nodeId()) {
-                    image.links().all().forEach(link -> inspectIfDue(link, quorum.term()));
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private void inspectAll() {
+        slots.keySet().removeIf(id -> broker.quorum().image().links().withId(id).isEmpty());
+        long term = broker.quorum().status().term();
+        broker.quorum().image().links().all().forEach(link -> inspectIfDue(link, term));
     }
 
     private void inspectIfDue(Link link, long term) {

@@ -31,7 +31,6 @@ public final class Failovers implements AutoCloseable {
         this.leaders = new MirrorLeaders(broker, fetchersStopped);
         this.failover = new Failover(broker, leaders);
         this.drains = new Drains(broker, failover, synchronizer);
-        drains.start();
     }
 
     public FailoverReport failOver(String link, FailoverOrder order) {

@@ -7,6 +7,9 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.MetadataBarrier;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
+import io.barnabas.tasks.RunningTask;
+import io.barnabas.tasks.Task;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,11 +33,9 @@ public final class LinkFetchers implements AutoCloseable {
     /** The part of the heap that the fetched batches of all links may take. */
     private static final int HEAP_SHARE = 10;
 
-    private static final long TICK_MS = 1_000;
+    private static final Duration TICK = Duration.ofSeconds(1);
 
     private final Broker broker;
-    private final ScheduledExecutorService control = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("link-fetchers").factory());
     private final ExecutorService reads = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("link-reads").factory());
     private final LocalCopy.Shared shared;
@@ -47,8 +44,9 @@ public final class LinkFetchers implements AutoCloseable {
     /** By link, the appends of partitions that were given up. */
     private final Map<String, CompletableFuture<?>> draining = new HashMap<>();
 
-    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final RunningTask control;
     private final MetadataQuorum.Subscription subscription;
+    private long maintainedNs = System.nanoTime();
     private boolean isClosed;
 
     public LinkFetchers(Broker broker, LinkReporters reporters) {
@@ -56,6 +54,10 @@ public final class LinkFetchers implements AutoCloseable {
         this.shared = new LocalCopy.Shared(broker, new MetadataBarrier(broker.quorum()), reads);
         reporters.reportPartitionsWith(name ->
                 Optional.ofNullable(fetches.get(name)).map(LinkFetch::reports).orElse(List.of()));
+        this.control = broker.tasks()
+                .start(
+                        new Task("starting and stopping the fetchers of links", TICK, this::step).delayed(),
+                        "link-fetchers");
         broker.partitions().onElected(replica -> {
             if (replica.isCopy()) {
                 schedule();
@@ -67,26 +69,17 @@ public final class LinkFetchers implements AutoCloseable {
                 schedule();
             }
         });
-        control.scheduleWithFixedDelay(() -> step(true), TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
     }
 
     private void schedule() {
-        if (!isScheduled.getAndSet(true)) {
-            try {
-                control.execute(() -> step(false));
-            } catch (RejectedExecutionException e) {
-                LOG.debug("ignoring a change after the fetchers have stopped", e);
-            }
-        }
+        var _ = control.runNow();
     }
 
-    private void step(boolean isTick) {
-        isScheduled.set(false);
-        try {
-            reconcile(broker.quorum().image(), isTick);
-        } catch (RuntimeException e) {
-            LOG.error("cannot start the link fetchers; retrying in {} ms", TICK_MS, e);
-        }
+    /** Requested runs postpone the periodic one, so the time decides whether the fetchers are maintained. */
+    private void step() {
+        boolean isTick = System.nanoTime() - maintainedNs >= TICK.toNanos();
+        maintainedNs = isTick ? System.nanoTime() : maintainedNs;
+        reconcile(broker.quorum().image(), isTick);
     }
 
     private synchronized void reconcile(MetadataImage image, boolean isTick) {
@@ -153,7 +146,7 @@ public final class LinkFetchers implements AutoCloseable {
         fetches.values().forEach(LinkFetch::stop);
         fetches.clear();
         // An interrupt would close the file that a thread reads, for the whole replica.
-        control.shutdown();
+        control.stop();
         reads.shutdown();
     }
 }

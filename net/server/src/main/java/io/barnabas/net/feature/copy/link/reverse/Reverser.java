@@ -10,6 +10,8 @@ import io.barnabas.net.feature.copy.link.report.LinkProblem;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
 import io.barnabas.net.feature.copy.link.reverse.rules.Blocked;
+import io.barnabas.tasks.RunningTask;
+import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -17,8 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,18 +36,21 @@ public final class Reverser implements AutoCloseable {
 
     private final Broker broker;
     private final Map<UUID, Run> runs = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("link-reverser").factory());
+    private final RunningTask starter;
 
     public Reverser(Broker broker, LinkReporters reporters) {
         this.broker = broker;
         reporters.reportSyncWith(this::report);
-        var _ = timer.scheduleWithFixedDelay(this::check, 0, CHECK_MS, TimeUnit.MILLISECONDS);
+        this.starter = broker.tasks()
+                .start(
+                        new Task("starting the reversal of links", Duration.ofMillis(CHECK_MS), this::check)
+                                .onlyWhile(broker::leadsQuorum, this::forgetEnded),
+                        "link-reverser");
     }
 
     private void check() {
         MetadataImage image = broker.quorum().image();
-        runs.values().removeIf(run -> !run.thread.isAlive());
+        forgetEnded();
         for (Link link : image.links().all()) {
             if (isDue(link) && !runs.containsKey(link.id())) {
                 Run run = new Run(link.id());
@@ -57,8 +60,12 @@ public final class Reverser implements AutoCloseable {
         }
     }
 
+    private void forgetEnded() {
+        runs.values().removeIf(run -> !run.thread.isAlive());
+    }
+
     private boolean isDue(Link link) {
-        return link.state() == Link.State.REVERSING && broker.quorum().status().leader() == broker.nodeId();
+        return link.state() == Link.State.REVERSING && broker.leadsQuorum();
     }
 
     /** Returns the progress of a link that is reversing, as far as this node knows it. */
@@ -177,7 +184,7 @@ public final class Reverser implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.close();
+        starter.stop().join();
         runs.values().forEach(run -> run.thread.interrupt());
         try {
             for (Run run : runs.values()) {

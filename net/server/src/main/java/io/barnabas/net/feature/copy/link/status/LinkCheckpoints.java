@@ -8,61 +8,45 @@ import io.barnabas.net.feature.copy.link.status.rules.CheckpointRule;
 import io.barnabas.net.feature.copy.link.status.rules.LinkLayout;
 import io.barnabas.net.feature.copy.link.status.rules.LinkStatus;
 import io.barnabas.net.feature.copy.link.status.rules.MirroredBackRule;
+import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The duty of the quorum's leader to store the progress of each link in the metadata, so that its lag is still known when the
+ * The task of the quorum's leader to store the progress of each link in the metadata, so that its lag is still known when the
  * source is down and nodes have restarted.
  */
-public final class LinkCheckpoints implements AutoCloseable {
+public final class LinkCheckpoints {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LinkCheckpoints.class);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final Broker broker;
     private final LinkSurvey survey;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("link-checkpoints").factory());
 
     private LinkCheckpoints(Broker broker) {
         this.broker = broker;
         this.survey = new LinkSurvey(broker);
     }
 
-    /** Starts the duty, which does nothing while the cluster has no links or another node leads the quorum. */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    public static LinkCheckpoints start(Broker broker) {
-        LinkCheckpoints duty = new LinkCheckpoints(broker);
-        duty.thread.scheduleWithFixedDelay(
-                duty::storeAll, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-        return duty;
+    public static Task task(Broker broker) {
+        return new Task("storing the progress of links", INTERVAL, new LinkCheckpoints(broker)::storeAll)
+                .delayed()
+                .onlyWhile(broker::leadsQuorum);
     }
 
-    private void storeAll() {
-        try {
-            MetadataImage image = broker.quorum().image();
-            if (broker.quorum().status().leader() == broker.nodeId()) {
-                CompletableFuture.allOf(image.links().all().stream()
-                                .filter(link -> link.state() == Link.State.ACTIVE)
-                                .map(link -> store(survey.layout(image, link)))
-                                .toArray(CompletableFuture[]::new))
-                        .get(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (Exception e) {
-            LOG.info(
-                    "cannot store the progress of the links; retrying in {} s: {}", INTERVAL.toSeconds(), e.toString());
-        }
+    private void storeAll() throws InterruptedException, ExecutionException, TimeoutException {
+        MetadataImage image = broker.quorum().image();
+        CompletableFuture.allOf(image.links().all().stream()
+                        .filter(link -> link.state() == Link.State.ACTIVE)
+                        .map(link -> store(survey.layout(image, link)))
+                        .toArray(CompletableFuture[]::new))
+                .get(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** The quorum refuses a checkpoint if the link has changed meanwhile; the next round makes up for that. */
@@ -100,10 +84,5 @@ public final class LinkCheckpoints implements AutoCloseable {
                         ? CompletableFuture.completedFuture(null)
                         : broker.quorum().propose(new LinkCommand.ConfirmMirroredBack(link.ref(), ids)))
                 .exceptionally(_ -> null);
-    }
-
-    @Override
-    public void close() {
-        thread.shutdownNow();
     }
 }

@@ -14,6 +14,8 @@ import io.barnabas.net.feature.copy.link.report.SyncReport.Subject;
 import io.barnabas.net.feature.copy.link.source.SourceClients;
 import io.barnabas.net.feature.copy.link.source.SourceProblems;
 import io.barnabas.net.feature.copy.link.sync.rules.ItemKind;
+import io.barnabas.tasks.RunningTask;
+import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -48,7 +50,7 @@ final class LinkSync {
     private static final Duration SOURCE_TIMEOUT = SourceClients.TIMEOUT.multipliedBy(2);
 
     /** The tasks, each with the right on the source cluster that it needs. Their names are stored with their problems. */
-    private enum Task {
+    private enum Part {
         TOPICS(Subject.TOPICS, "topics", "DESCRIBE"),
         OFFSETS(Subject.GROUPS, "groups", "DESCRIBE"),
         USERS(Subject.USERS, "users", "DESCRIBE"),
@@ -60,7 +62,7 @@ final class LinkSync {
         final String noun;
         final String right;
 
-        Task(Subject subject, String noun, String right) {
+        Part(Subject subject, String noun, String right) {
             this.subject = subject;
             this.noun = noun;
             this.right = right;
@@ -92,12 +94,12 @@ final class LinkSync {
     private final TopicTask topicTask;
     private final OffsetGate gate;
     private final SourceUsers users = new SourceUsers();
-    private final Repeater topics;
-    private final Repeater offsets;
-    private final Repeater access;
-    private final Map<Task, State> states = new ConcurrentSkipListMap<>();
-    private final Map<Task, KnownProblems> lasting = new ConcurrentHashMap<>();
-    private final Map<Task, DeletionGuard> guards = new ConcurrentHashMap<>();
+    private final RunningTask topics;
+    private final RunningTask offsets;
+    private final RunningTask access;
+    private final Map<Part, State> states = new ConcurrentSkipListMap<>();
+    private final Map<Part, KnownProblems> lasting = new ConcurrentHashMap<>();
+    private final Map<Part, DeletionGuard> guards = new ConcurrentHashMap<>();
     private final Object connecting = new Object();
     private @Nullable ClusterReader source;
     private volatile boolean isStopped;
@@ -107,21 +109,25 @@ final class LinkSync {
         this.standby = new Standby(broker, link.ref());
         this.topicTask = new TopicTask(standby, link);
         this.gate = new OffsetGate(standby, topicTask);
-        String name = "link-" + link.name();
-        this.topics =
-                new Repeater(name + "-topics", OFTEN, isRequested -> run(Task.TOPICS, isRequested, topicTask::run));
-        this.offsets = new Repeater(
-                name + "-offsets",
+        this.topics = start(broker, "topics", OFTEN, isRequested -> run(Part.TOPICS, isRequested, topicTask::run));
+        this.offsets = start(
+                broker,
+                "offsets",
                 OFTEN,
-                isRequested -> run(Task.OFFSETS, isRequested, round -> new OffsetTask(standby, round).run(gate)));
-        this.access = new Repeater(name + "-access", SELDOM, this::runAccess);
+                isRequested -> run(Part.OFFSETS, isRequested, round -> new OffsetTask(standby, round).run(gate)));
+        this.access = start(broker, "access", SELDOM, this::runAccess);
     }
 
-    void start() {
-        List.of(topics, offsets, access).forEach(Repeater::start);
+    /** @param step gets whether it runs on request */
+    private RunningTask start(Broker broker, String subject, Duration pause, Consumer<Boolean> step) {
+        Task task = new Task(
+                        "synchronizing the " + subject + " of link " + link.name(), pause, () -> step.accept(false))
+                .onRequest(() -> step.accept(true))
+                .hangsAfter(Duration.ofHours(1));
+        return broker.tasks().start(task, "link-" + link.name() + "-" + subject);
     }
 
-    private void run(Task task, boolean isRequested, Consumer<Round> work) {
+    private void run(Part task, boolean isRequested, Consumer<Round> work) {
         long begunNs = System.nanoTime();
         try {
             run(task, begunNs, begin(task, isRequested), work);
@@ -133,20 +139,20 @@ final class LinkSync {
     private void runAccess(boolean isRequested) {
         long begunNs = System.nanoTime();
         try {
-            Round round = begin(Task.USERS, isRequested);
+            Round round = begin(Part.USERS, isRequested);
             SourceUsers.Answer answer = users.read(round, standby.image().clusterId());
             Set<String> echoed = takeOver(answer.brought().orElse(List.of()));
             AccessTasks tasks = new AccessTasks(standby, echoed);
-            run(Task.USERS, begunNs, round, own -> tasks.users(own, answer));
-            run(Task.ACLS, begunNs, round.another(guard(Task.ACLS)), tasks::acls);
-            run(Task.QUOTAS, begunNs, round.another(guard(Task.QUOTAS)), tasks::quotas);
+            run(Part.USERS, begunNs, round, own -> tasks.users(own, answer));
+            run(Part.ACLS, begunNs, round.another(guard(Part.ACLS)), tasks::acls);
+            run(Part.QUOTAS, begunNs, round.another(guard(Part.QUOTAS)), tasks::quotas);
             run(
-                    Task.GROUP_SETTINGS,
+                    Part.GROUP_SETTINGS,
                     begunNs,
-                    round.another(guard(Task.GROUP_SETTINGS)),
+                    round.another(guard(Part.GROUP_SETTINGS)),
                     own -> new GroupSettingsTask(standby, echoed, own).run());
         } catch (RuntimeException e) {
-            List.of(Task.USERS, Task.ACLS, Task.QUOTAS, Task.GROUP_SETTINGS).forEach(task -> fail(task, e));
+            List.of(Part.USERS, Part.ACLS, Part.QUOTAS, Part.GROUP_SETTINGS).forEach(task -> fail(task, e));
         }
     }
 
@@ -170,15 +176,15 @@ final class LinkSync {
         return echoed;
     }
 
-    private DeletionGuard guard(Task task) {
+    private DeletionGuard guard(Part task) {
         return guards.computeIfAbsent(task, _ -> new DeletionGuard(standby));
     }
 
-    private KnownProblems known(Task task) {
+    private KnownProblems known(Part task) {
         return lasting.computeIfAbsent(task, _ -> new KnownProblems(standby, task.name()));
     }
 
-    private Round begin(Task task, boolean isRequested) {
+    private Round begin(Part task, boolean isRequested) {
         ClusterReader reader = connect();
         DescribeClusterResult cluster = reader.admin().describeCluster();
         String id = String.valueOf(reader.cluster().get(cluster.clusterId()));
@@ -208,7 +214,7 @@ final class LinkSync {
         }
     }
 
-    private void run(Task task, long begunNs, Round round, Consumer<Round> work) {
+    private void run(Part task, long begunNs, Round round, Consumer<Round> work) {
         boolean isComplete = false;
         try {
             work.accept(round);
@@ -235,11 +241,11 @@ final class LinkSync {
         if (before.isDelayed() || round.isRequested()) {
             problems.addAll(round.delays().list());
         }
-        Optional<Long> asOfNs = task == Task.OFFSETS ? gate.passedNs() : Optional.of(begunNs);
+        Optional<Long> asOfNs = task == Part.OFFSETS ? gate.passedNs() : Optional.of(begunNs);
         update(task, new State(isDelayed ? before.succeededNs() : asOfNs, isDelayed, problems));
     }
 
-    private void fail(Task task, RuntimeException failure) {
+    private void fail(Part task, RuntimeException failure) {
         if (!isStopped) {
             State before = states.getOrDefault(task, State.NEW);
             LinkProblem problem = problem(task, failure);
@@ -254,7 +260,7 @@ final class LinkSync {
         }
     }
 
-    private LinkProblem problem(Task task, RuntimeException failure) {
+    private LinkProblem problem(Part task, RuntimeException failure) {
         return switch (failure) {
             case WrongClusterException other -> SourceProblems.wrongCluster(link, other.clusterId);
             case Standby.WriteFailedException _ ->
@@ -282,7 +288,7 @@ final class LinkSync {
         };
     }
 
-    private void update(Task task, State state) {
+    private void update(Part task, State state) {
         List<LinkProblem> known = report().problems();
         states.put(task, state);
         state.problems().stream()
@@ -309,13 +315,18 @@ final class LinkSync {
     CompletableFuture<SyncReport> runNow() {
         return CompletableFuture.allOf(topics.runNow(), access.runNow())
                 .thenCompose(_ -> offsets.runNow())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        isStopped
+                                ? new IllegalStateException(
+                                        "the link has changed, or another node leads the metadata quorum")
+                                : failure))
                 .thenApply(_ -> report());
     }
 
     /** Completes when the threads have ended and the clients are closed. */
     CompletableFuture<Void> stop() {
         isStopped = true;
-        return CompletableFuture.allOf(topics.stop(), offsets.stop(), access.stop())
+        return CompletableFuture.allOf(topics.interrupt(), offsets.interrupt(), access.interrupt())
                 .thenRunAsync(this::closeClients, Thread::startVirtualThread);
     }
 

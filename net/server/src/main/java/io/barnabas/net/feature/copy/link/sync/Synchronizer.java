@@ -4,6 +4,8 @@ import io.barnabas.metadata.rules.image.Link;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.feature.copy.link.report.LinkReporters;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
+import io.barnabas.tasks.RunningTask;
+import io.barnabas.tasks.Task;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,20 +27,23 @@ public final class Synchronizer implements AutoCloseable {
 
     private final Broker broker;
     private final Map<Link.Ref, LinkSync> running = new ConcurrentHashMap<>();
-    private final Repeater watch;
+    private final RunningTask watch;
     private boolean isClosed;
 
     public Synchronizer(Broker broker, LinkReporters reporters) {
         this.broker = broker;
-        this.watch = new Repeater("link-synchronizer", PAUSE, _ -> reconcile());
+
         reporters.reportSyncWith(name -> find(name).map(LinkSync::report));
-        watch.start();
+        this.watch = broker.tasks()
+                .start(
+                        new Task("starting and stopping the synchronization of links", PAUSE, this::reconcile),
+                        "link-synchronizer");
     }
 
     /** Starts and stops links; completes when those that it stops have ended. */
     private synchronized CompletableFuture<Void> reconcile() {
         Map<Link.Ref, Link> wanted = new HashMap<>();
-        if (!isClosed && broker.quorum().status().leader() == broker.nodeId()) {
+        if (!isClosed && broker.leadsQuorum()) {
             broker.quorum().image().links().all().stream()
                     .filter(link -> link.state() == Link.State.ACTIVE)
                     .forEach(link -> wanted.put(link.ref(), link));
@@ -48,11 +53,7 @@ public final class Synchronizer implements AutoCloseable {
                 .map(sync -> sync.getValue().stop())
                 .toArray(CompletableFuture[]::new);
         running.keySet().retainAll(wanted.keySet());
-        wanted.forEach((ref, link) -> running.computeIfAbsent(ref, _ -> {
-            LinkSync sync = new LinkSync(broker, link);
-            sync.start();
-            return sync;
-        }));
+        wanted.forEach((ref, link) -> running.computeIfAbsent(ref, _ -> new LinkSync(broker, link)));
         return CompletableFuture.allOf(stops);
     }
 
