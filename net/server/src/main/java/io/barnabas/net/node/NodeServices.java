@@ -160,7 +160,7 @@ public final class NodeServices {
     }
 
     /** @param logins threads that check passwords */
-    ApiTable apis(Executor logins) {
+    public ApiTable apis(Executor logins) {
         return new ApiTable(
                 KafkaApis.all(broker, extensions, hooks, logins),
                 options.monitoring().latencies());

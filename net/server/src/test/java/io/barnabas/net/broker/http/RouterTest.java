@@ -447,7 +447,7 @@ class RouterTest {
                 .propose(new MetadataCommand.AlterConfigs(
                         new ConfigResource.ClientMetrics("slow"), subscription, List.of()))
                 .get();
-        try (HttpListener site = open();
+        try (HttpListener site = HttpListener.bind("127.0.0.1", 0, Optional.empty(), () -> "the node starts");
                 KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
                         Map.of(
                                 "bootstrap.servers", "127.0.0.1:" + served.port(),
@@ -456,6 +456,7 @@ class RouterTest {
                                 "auto.offset.reset", "earliest"),
                         new StringDeserializer(),
                         new StringDeserializer())) {
+            site.open(served.services().pages(Optional::empty, List.of()));
             consumer.subscribe(List.of("orders"));
             long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
             String told = "";

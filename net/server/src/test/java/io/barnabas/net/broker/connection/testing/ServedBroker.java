@@ -8,7 +8,7 @@ import io.barnabas.net.broker.connection.KafkaListenerConfig;
 import io.barnabas.net.broker.connection.ListenerSecurity;
 import io.barnabas.net.broker.connection.RequestLatencies;
 import io.barnabas.net.frame.FrameMemory;
-import io.barnabas.net.node.KafkaApis;
+import io.barnabas.net.node.NodeServices;
 import io.barnabas.net.tls.ListenerTls;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +20,7 @@ public final class ServedBroker implements AutoCloseable {
 
     private final FakeBroker broker;
     private final KafkaEventLoops loops = new KafkaEventLoops(THREADS);
+    private final NodeServices services;
     private final KafkaListener listener;
     private final ListenerSecurity security;
 
@@ -40,6 +41,7 @@ public final class ServedBroker implements AutoCloseable {
     private ServedBroker(FakeBroker broker, int maxConnections, Duration idleTimeout, ListenerSecurity security)
             throws IOException {
         this.broker = broker;
+        this.services = new NodeServices(broker, NodeServices.Options.plain());
         this.listener = new KafkaListener(
                 loops,
                 new FrameMemory("tests", 256 << 20, broker.settings().maxRequestBytes()),
@@ -51,7 +53,7 @@ public final class ServedBroker implements AutoCloseable {
                         new ConnectionLimit("max.connections", maxConnections, OpenFiles.forNodes()),
                         idleTimeout,
                         security),
-                KafkaApis.of(broker, loops.logins()));
+                services.apis(loops.logins()));
         this.security = security;
         listener.bind();
         listener.open();
@@ -64,6 +66,10 @@ public final class ServedBroker implements AutoCloseable {
     }
 
     /** The port it serves. */
+    public NodeServices services() {
+        return services;
+    }
+
     public int port() {
         return listener.port();
     }
