@@ -1,23 +1,14 @@
 package io.barnabas.log;
 
-import io.barnabas.log.rules.OffsetRange;
-import io.barnabas.log.rules.ProducerEntry;
-import io.barnabas.log.rules.SearchTerm;
-import io.barnabas.log.rules.TransactionEnd;
-import java.nio.ByteBuffer;
-import java.util.Collection;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.IsolationLevel;
 
 /**
- * One replica of one partition. No method waits for the disk or the network but {@link #read}, {@link #readBelow}
- * and {@link #lastCandidates}; all may be called from any thread.
+ * One replica of one partition: its identity, its leader and its offsets. Appending, reading and its status have an interface
+ * each. All methods may be called from any thread.
  */
-public interface PartitionReplica {
+public interface PartitionReplica extends AppendableReplica, ReadableReplica, ObservableReplica {
 
     /** The partition's id, the same on every node. */
     UUID partitionId();
@@ -49,174 +40,11 @@ public interface PartitionReplica {
         return knowsHighWatermark() ? OptionalLong.of(offsets().highWatermark()) : OptionalLong.empty();
     }
 
-    /** The offset up to which the follower on a node has the log; -1 when that is not known, as on all but the leader. */
-    long followerEndOffset(int node);
-
-    /** The leader epoch of the newest batch, committed or not; empty when the log is empty. */
-    OptionalInt latestEpoch();
-
-    /**
-     * Appends one record batch (magic 2), on the leader. The bytes from position to limit must be one whole batch and stay
-     * unchanged until the replica has run {@code letGo}.
-     *
-     * @param producer is asked before the first batch of a transaction is stored; the producer's later batches wait behind
-     *     it
-     * @param letGo run when the replica no longer needs the bytes, which may be long after the future has completed; may be
-     *     run more than once, and on any thread
-     * @return completes as {@code acks} asks; never exceptionally: a failure is an {@link AppendOutcome.Refused}
-     */
-    CompletableFuture<AppendOutcome> append(
-            ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable letGo);
-
-    /** Appends a batch whose records need no validation. */
-    default CompletableFuture<AppendOutcome> append(
-            ByteBuffer batch, Acks acks, ProducerContext producer, Runnable letGo) {
-        return append(batch, acks, producer, RecordValidator.NONE, letGo);
-    }
-
-    /** Appends a batch that belongs to no transaction and whose memory is not counted. */
-    default CompletableFuture<AppendOutcome> append(ByteBuffer batch, Acks acks) {
-        return append(batch, acks, ProducerContext.NONE, () -> {});
-    }
-
-    /**
-     * Ends a producer's transaction in this partition by a transaction marker, unless that was done before. On the leader
-     * only.
-     *
-     * @return completes when the marker is committed; never exceptionally
-     */
-    CompletableFuture<AppendOutcome> endTransaction(TransactionEnd end);
-
-    /**
-     * Why appends that a majority has stored are not answered yet; empty when none waits for more replicas than a majority.
-     */
-    Optional<String> insyncDelay();
-
-    /**
-     * Reads whole batches from the one that holds {@code offset} on, below the {@link Offsets#limit limit} of the isolation
-     * level. Returns at most {@code maxBytes} unless {@code atLeastOne}, in which case the first batch is returned even when
-     * it is larger. May wait for the disk: an event loop has to use {@link #readAsync}.
-     */
-    ReadOutcome read(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation);
-
-    /**
-     * Reads as {@link #read} does, without waiting for the disk. The future is complete on return when the batches are among
-     * the newest of the log, or when there are none. Any other read runs on another thread, which also loads the batches into
-     * the page cache. The caller must release the records, so it must not cancel the future.
-     */
-    CompletableFuture<ReadOutcome> readAsync(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation);
-
-    /**
-     * Calls {@code listener} after each change of the log start offset, the high watermark, the last stable offset, the
-     * readable records, the leadership or the settings, and when the replica stops; until the registration is closed. The
-     * listener runs in the middle of replication: it must do no more than note the change.
-     */
-    Registration watch(Runnable listener);
-
-    /**
-     * Reads at least one batch as {@link #read} does, for a reader that stops at {@code endOffset}: nothing from there on is
-     * downloaded ahead. The result may reach beyond that offset.
-     */
-    default ReadOutcome readBelow(long offset, long endOffset, int maxBytes, IsolationLevel isolation) {
-        return read(offset, maxBytes, true, isolation);
-    }
-
-    /**
-     * Returns the offset from which on no record can have made compaction remove an older one so far; 0 when the log is not
-     * compacted. It is at most the last stable offset.
-     */
-    default long compactionLimit() {
-        return 0;
-    }
-
-    /** Reads batches up to the high watermark. */
-    default ReadOutcome read(long offset, int maxBytes, boolean atLeastOne) {
-        return read(offset, maxBytes, atLeastOne, IsolationLevel.READ_UNCOMMITTED);
-    }
-
-    /**
-     * Calls {@code wake} once, soon after the {@link Offsets#limit limit} of the isolation level passes {@code offset}, the
-     * leadership changes or the replica closes. At once when one of these already holds. Runs on a thread that must not be
-     * blocked. For an {@link Offsets#isRemote offset in the remote storage}: when another read is worthwhile.
-     */
-    Registration whenAbove(long offset, IsolationLevel isolation, Runnable wake);
-
-    /**
-     * Calls {@code wake} once the high watermark passes {@code offset}, as {@link #whenAbove(long, IsolationLevel,
-     * Runnable)}.
-     */
-    default Registration whenAbove(long offset, Runnable wake) {
-        return whenAbove(offset, IsolationLevel.READ_UNCOMMITTED, wake);
-    }
-
-    /** Given to {@link #trimTo}: deletes all committed records. */
-    long HIGH_WATERMARK = -1;
-
-    /**
-     * Deletes the records below an offset on every replica (DeleteRecords, KIP-107). On the leader only.
-     *
-     * @param offset the new log start offset, or {@link #HIGH_WATERMARK}
-     * @return never completes exceptionally
-     */
-    CompletableFuture<TrimOutcome> trimTo(long offset);
-
-    /**
-     * Finds the greatest offset, not above {@code forkOffset}, at which the metadata may truncate this log. On the leader of a
-     * log that {@linkplain #isCopy takes no records of clients} only. Changes nothing.
-     *
-     * @return never completes exceptionally
-     */
-    CompletableFuture<TruncationPoint> truncationPoint(long forkOffset);
-
-    /**
-     * Answers a ListOffsets query within the records that the isolation level shows; {@link TimestampOffset#NONE} when
-     * nothing matches. Fails with Kafka's {@code OffsetNotAvailableException} if the answer depends on a high watermark that
-     * this replica does not {@linkplain #knowsHighWatermark know}.
-     */
-    CompletableFuture<TimestampOffset> offsetFor(OffsetQuery query, IsolationLevel isolation);
-
-    /** Answers a ListOffsets query within the records below the high watermark. */
-    default CompletableFuture<TimestampOffset> offsetFor(OffsetQuery query) {
-        return offsetFor(query, IsolationLevel.READ_UNCOMMITTED);
-    }
-
-    /**
-     * Returns the newest offsets from {@code fromOffset} on and below {@code toOffset} that may have a record with a key or a
-     * header. No record between the result's end and {@code toOffset} has it. The result begins below {@code toOffset}, and
-     * a search goes on below its beginning. It is empty when one step has excluded all that it has looked at; where there are
-     * no filters it can be of any length. Waits for the disk, and a few seconds at most for the remote storage.
-     *
-     * @param toOffset above {@code fromOffset}, and at most the high watermark
-     */
-    default OffsetRange lastCandidates(SearchTerm term, long fromOffset, long toOffset) {
-        return new OffsetRange(fromOffset, toOffset);
-    }
-
-    /**
-     * Returns the end of {@code leaderEpoch} (KIP-101, KIP-320): the largest epoch at or below it, and the first offset
-     * after that epoch; {@link EpochEnd#UNDEFINED} when unknown.
-     */
-    EpochEnd endOf(int leaderEpoch);
-
-    /** The idempotent producers known from the committed part of the log, in no order. */
-    CompletableFuture<Collection<ProducerEntry>> producers();
-
     /**
      * Whether this replica leads, or has all that its leader has said is committed. Once that holds for a restarted node's
      * replica, the others may be stopped without clients having to wait for this one.
      */
     boolean isCaughtUp();
-
-    /** Size, progress and condition, for {@code partition describe} and metrics. */
-    ReplicaStatus status();
-
-    /** Returns the leader's ability to commit; empty unless this replica leads and serves clients. */
-    Optional<CommitStatus> commitStatus();
-
-    /** The condition of the part in the remote storage; empty unless this replica leads a tiered partition. */
-    default Optional<RemoteStatus> remoteStatus() {
-        return Optional.empty();
-    }
 
     /** The moment at which an append is answered. */
     enum Acks {

@@ -116,13 +116,16 @@ record LocalPart(LocalReplica replica, ReplicaEnvironment environment) implement
         }
         Offsets offsets = offsets();
         return new OffsetLookup(
-                        open.segments(), replica.history(), environment.blocking(), e -> replica.failToRead(open, e))
+                        open.segments(),
+                        replica.history(),
+                        environment.blocking(),
+                        e -> replica.failures().failToRead(open, e))
                 .find(query, offsets.logStartOffset(), offsets.limit(isolation));
     }
 
     @Override
     public CompletableFuture<TrimOutcome> trimTo(long offset) {
-        return replica.trimLocally(offset);
+        return replica.appends().trimLocally(offset);
     }
 
     @Override

@@ -1,31 +1,15 @@
 package io.barnabas.log.replication;
 
-import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
-import io.barnabas.log.CommitStatus;
 import io.barnabas.log.LedPartition;
-import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionSpec;
-import io.barnabas.log.ProducerContext;
-import io.barnabas.log.ReadOutcome;
-import io.barnabas.log.RecordValidator;
-import io.barnabas.log.RemoteStatus;
-import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.TrimOutcome;
-import io.barnabas.log.TruncationPoint;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.directory.PartitionProperties;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.LeaderHistory;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.LogConfig;
-import io.barnabas.log.rules.OffsetRange;
-import io.barnabas.log.rules.ProducerEntry;
-import io.barnabas.log.rules.SearchTerm;
-import io.barnabas.log.rules.SpaceLimits;
-import io.barnabas.log.rules.TransactionEnd;
-import io.barnabas.log.segment.CorruptLogException;
-import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.log.segment.SegmentLogConfig;
 import io.barnabas.log.tier.LocalLog;
@@ -33,29 +17,29 @@ import io.barnabas.log.tier.RemoteLog;
 import io.barnabas.log.upkeep.KeptReplica;
 import io.barnabas.log.upkeep.ReplicaScrub;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica of this node, as clients' requests and the node see it. Its {@link ReplicaDriver} decides and acts on the
- * replica's {@link Lane}; a replica that cannot run has no driver, and says why.
+ * One replica of this node, with the state that its {@link ReplicaDriver} publishes to other threads. The driver decides and
+ * acts on the replica's {@link Lane}; a replica that cannot run has none.
+ *
+ * <p>Requests are served by {@link ReplicaAppends}, {@link ReplicaReads} and {@link ReplicaObserver}. {@link ReplicaFailures}
+ * stops the replica.
  */
-final class LocalReplica implements PartitionReplica, KeptReplica {
+final class LocalReplica implements DelegatingReplica, KeptReplica {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalReplica.class);
+    static final String LOG_DIRECTORY = "log";
+
     private static final Leadership NO_LEADER = new Leadership(-1, -1, false);
     private static final Offsets NO_OFFSETS = new Offsets(0, 0, 0);
 
@@ -65,6 +49,8 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     private final ReplicaAppends appends;
     private final Lane lane;
     private final ReplicaReads reads;
+    private final ReplicaObserver observer;
+    private final ReplicaFailures failures;
     private final ReplicaScrub scrub;
     private final ReplicaFilters filters;
     private final LocalLog local;
@@ -79,7 +65,6 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     private volatile long stableOffset;
     private volatile boolean caughtUp;
     private volatile boolean closed;
-    private volatile @Nullable String failure;
 
     LocalReplica(UUID partitionId, PartitionProperties name, LogConfig config, ReplicaEnvironment environment) {
         this.partitionId = partitionId;
@@ -87,6 +72,8 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         this.config = config;
         this.environment = environment;
         this.lane = environment.lanes().of(partitionId);
+        this.failures = new ReplicaFailures(this, environment);
+        this.observer = new ReplicaObserver(this, environment);
         this.appends = new ReplicaAppends(this, environment);
         this.reads = new ReplicaReads(this, environment);
         this.scrub = new ReplicaScrub(this, environment.files(), environment.clockMs());
@@ -130,11 +117,21 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     /** The driver of a replica that is open and has not failed; null when there is none. */
     @Nullable
     ReplicaDriver running() {
-        return closed || failure != null ? null : driver;
+        return closed || failures.hasFailed() ? null : driver;
+    }
+
+    /** The driver, also of a replica that has failed or is closed; null if it never ran. */
+    @Nullable
+    ReplicaDriver driver() {
+        return driver;
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     /** Asks the driver on the lane; empty when the replica does not run. */
-    private <T> CompletableFuture<Optional<T>> ask(Function<ReplicaDriver, T> question) {
+    <T> CompletableFuture<Optional<T>> ask(Function<ReplicaDriver, T> question) {
         CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
         execute(() -> {
             try {
@@ -162,13 +159,32 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         return filters;
     }
 
-    ReplicaReads reads() {
+    LocalLog local() {
+        return local;
+    }
+
+    @Override
+    public ReplicaAppends appends() {
+        return appends;
+    }
+
+    @Override
+    public ReplicaObserver observer() {
+        return observer;
+    }
+
+    ReplicaFailures failures() {
+        return failures;
+    }
+
+    @Override
+    public ReplicaReads reads() {
         return reads;
     }
 
     /** Why the replica has stopped; empty unless it has failed. */
     Optional<String> failure() {
-        return Optional.ofNullable(failure);
+        return failures.failure().map(ReplicaFailure::text);
     }
 
     Lane lane() {
@@ -280,67 +296,24 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
         }
     }
 
-    /**
-     * Stops the replica since it could not write, or could not be opened. If the disk lacked space and nothing was lost, it is
-     * opened again later.
-     */
-    void failToWrite(String reason, Throwable cause) {
-        if (RepairMark.isDue(cause)) {
-            // Room alone does not help after a failed sync.
-            boolean seemsHarmless = SpaceLimits.isLackOfSpace(reason) && !reason.contains(ReplicaStatus.NEEDS_REPAIR);
-            fail(seemsHarmless ? reason + "; " + ReplicaStatus.NEEDS_REPAIR : reason, cause);
-            return;
-        }
-        boolean isFirst = failure == null && !closed;
-        fail(reason, cause);
-        if (isFirst) {
-            environment.blocking().execute(() -> environment.outOfSpace().failed(this, reason));
-        }
-    }
-
     /** Whether the files of a replica that has failed and was stopped are known to have all that it has acknowledged. */
     boolean hasIntactFiles() {
         ReplicaDriver stopped = driver;
         return stopped == null || stopped.log().isIntact();
     }
 
-    /** Stops the replica for good until the node restarts; another replica may lead. */
     @Override
     public void fail(String reason, @Nullable Throwable cause) {
-        synchronized (this) {
-            if (failure != null || closed) {
-                return;
-            }
-            failure = reason;
-        }
-        LOG.error(
-                "{} {}. The replica is stopped; the node and its other partitions keep running. Run"
-                        + " 'barnabas status' for advice.",
-                this,
-                reason,
-                cause);
+        failures.fail(reason, cause);
+    }
+
+    /** Stops serving, after {@link ReplicaFailures} has recorded a failure. */
+    void stopAfter(ReplicaFailure failure) {
         leadership = NO_LEADER;
         changed.set();
-        inLine(running -> running.stop(AppendRefusal.STORAGE_FAILED, this + " " + reason));
+        inLine(running -> running.stop(AppendRefusal.STORAGE_FAILED, this + " " + failure.text()));
         reads.changed();
-        environment.blocking().execute(() -> environment.directories().suspect(partitionId));
-        if (RepairMark.isDue(cause)) {
-            environment.blocking().execute(() -> markForRepair(reason));
-        }
     }
-
-    private void markForRepair(String reason) {
-        try {
-            Optional<Path> home = directory();
-            if (home.isPresent()) {
-                RepairMark.write(environment.files(), home.get().resolve(LOG_DIRECTORY), reason);
-            }
-        } catch (IOException e) {
-            LOG.warn("{}: cannot record that the replica needs repair: {}", this, e.getMessage());
-        }
-    }
-
-    static final String LOG_DIRECTORY = "log";
 
     @Override
     public Optional<Path> directory() {
@@ -382,7 +355,7 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     /** The elected leader, also one that serves no clients yet. */
     Leadership election() {
         Leadership known = leadership;
-        boolean isLost = failure != null || closed || known.local() && mayHaveBeenReplaced();
+        boolean isLost = failures.hasFailed() || closed || known.local() && mayHaveBeenReplaced();
         return isLost ? NO_LEADER : known;
     }
 
@@ -395,6 +368,11 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
     @Override
     public boolean leads() {
         return leadership().local();
+    }
+
+    @Override
+    public CompletableFuture<TrimOutcome> trimTo(long offset) {
+        return appends.trimTo(offset);
     }
 
     @Override
@@ -480,200 +458,14 @@ final class LocalReplica implements PartitionReplica, KeptReplica {
                 Math.clamp(stableOffset, start, committed));
     }
 
-    @Override
-    public long followerEndOffset(int node) {
-        ReplicaDriver running = driver;
-        return running != null && environment.isAlive().test(node)
-                ? running.state().syncedOn(node)
-                : -1;
-    }
-
-    @Override
-    public OptionalInt latestEpoch() {
-        ReplicaDriver running = driver;
-        return running == null || running.log().endOffset() == 0
-                ? OptionalInt.empty()
-                : OptionalInt.of(running.state().stored().history().lastEpoch());
-    }
-
-    @Override
-    public CompletableFuture<Collection<ProducerEntry>> producers() {
-        return ask(running -> running.log().producers().copy().entries()).thenApply(known -> known.orElse(List.of()));
-    }
-
-    @Override
-    public CompletableFuture<AppendOutcome> append(
-            ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable release) {
-        return appends.append(batch, acks, producer, validator, release);
-    }
-
-    @Override
-    public CompletableFuture<AppendOutcome> endTransaction(TransactionEnd end) {
-        return appends.endTransaction(end);
-    }
-
-    @Override
-    public Optional<String> insyncDelay() {
-        return Optional.ofNullable(driver).flatMap(running -> running.leader().insyncDelay());
-    }
-
-    @Override
-    public CompletableFuture<TrimOutcome> trimTo(long offset) {
-        if (leads() && !knowsHighWatermark() && (offset == HIGH_WATERMARK || offset > highWatermark)) {
-            return CompletableFuture.completedFuture(
-                    new TrimOutcome.Refused(AppendRefusal.NOT_ENOUGH_REPLICAS, unknownEnd()));
-        }
-        return remote.isEnabled() ? remote.trimTo(offset) : trimLocally(offset);
-    }
-
-    CompletableFuture<TrimOutcome> trimLocally(long offset) {
-        CompletableFuture<TrimOutcome> outcome = new CompletableFuture<>();
-        execute(() -> {
-            ReplicaDriver running = driver;
-            if (running == null || failure != null) {
-                outcome.complete(new TrimOutcome.Refused(AppendRefusal.NOT_LEADER, this + " is not running"));
-            } else {
-                running.leader().trimTo(offset, outcome);
-            }
-        });
-        return outcome;
-    }
-
-    @Override
-    public CompletableFuture<TruncationPoint> truncationPoint(long forkOffset) {
-        TruncationPoint stopped = new TruncationPoint.NotReady(this + " is not running");
-        return ask(running -> TruncationLookup.find(this, running, forkOffset, environment.copier()))
-                .thenCompose(found -> found.orElse(CompletableFuture.completedFuture(stopped)))
-                .exceptionally(error -> new TruncationPoint.NotReady(this + " cannot be read: " + error.getMessage()));
-    }
-
-    @Override
-    public ReadOutcome read(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
-        return reads.read(offset, maxBytes, atLeastOne, isolation);
-    }
-
-    @Override
-    public ReadOutcome readBelow(long offset, long endOffset, int maxBytes, IsolationLevel isolation) {
-        return reads.read(offset, endOffset, maxBytes, true, isolation);
-    }
-
-    @Override
-    public long compactionLimit() {
-        if (!config.compaction().enabled()) {
-            return 0;
-        }
-        // The newest segment is never compacted on the disk, but parts of it may be uploaded already.
-        long limit = Math.max(
-                segments().map(SegmentLog::newestBase).orElse(0L),
-                remoteStatus().map(RemoteStatus::endOffset).orElse(0L));
-        return Math.min(limit, offsets().lastStableOffset());
-    }
-
-    @Override
-    public OffsetRange lastCandidates(SearchTerm term, long fromOffset, long toOffset) {
-        return filters.lastCandidates(term, new OffsetRange(fromOffset, toOffset));
-    }
-
-    @Override
-    public CompletableFuture<ReadOutcome> readAsync(
-            long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
-        return reads.readAsync(offset, maxBytes, atLeastOne, isolation);
-    }
-
-    @Override
-    public Registration watch(Runnable listener) {
-        return reads.watch(listener);
-    }
-
-    @Override
-    public Registration whenAbove(long offset, IsolationLevel isolation, Runnable wake) {
-        return reads.whenAbove(offset, isolation, wake);
-    }
-
-    @Override
-    public CompletableFuture<TimestampOffset> offsetFor(OffsetQuery query, IsolationLevel isolation) {
-        boolean knowsEnd = knowsHighWatermark();
-        CompletableFuture<TimestampOffset> found =
-                remote.isEnabled() ? remote.offsetFor(query, isolation) : local.offsetFor(query, isolation);
-        return knowsEnd
-                ? found
-                : found.thenCompose(answer -> query.dependsOnEnd(answer)
-                        ? CompletableFuture.failedFuture(new OffsetNotAvailableException(unknownEnd()))
-                        : found);
-    }
-
-    private String unknownEnd() {
+    /** The reason for refusing a request that depends on the high watermark while that is unknown. */
+    String unknownEnd() {
         return "the end offset of " + this + " is unknown until enough replicas are in sync";
     }
 
     LeaderHistory history() {
         ReplicaDriver running = driver;
         return running == null ? LeaderHistory.NEW : running.state().stored().history();
-    }
-
-    /** Stops the replica when {@code e} comes from the disk, and not from a log that is closing. */
-    void failToRead(ReplicaLog log, IOException e) {
-        if (servedLog() == log && (e instanceof DiskFault || e instanceof CorruptLogException)) {
-            fail("cannot read: " + e.getMessage(), e);
-        }
-    }
-
-    @Override
-    public EpochEnd endOf(int leaderEpoch) {
-        boolean isOlder =
-                leaderEpoch >= 0 && leaderEpoch < history().starts().getFirst().epoch();
-        return isOlder && remote.isEnabled() ? remote.endOfOlder(leaderEpoch) : local.endOf(leaderEpoch);
-    }
-
-    @Override
-    public Optional<CommitStatus> commitStatus() {
-        return Optional.ofNullable(leads() ? driver : null)
-                .flatMap(running -> running.leader().commitStatus());
-    }
-
-    /** The files of a replica that has failed still take their space, and may be what has filled the disk. */
-    private Optional<SegmentLog> openSegments() {
-        return Optional.ofNullable(closed ? null : driver)
-                .map(open -> open.log().segments());
-    }
-
-    long sizeInBytes() {
-        return sizeWith(filters.status());
-    }
-
-    private long sizeWith(Optional<ReplicaStatus.FilterStatus> filterFiles) {
-        return openSegments().map(SegmentLog::sizeInBytes).orElse(0L)
-                + filterFiles.map(ReplicaStatus.FilterStatus::filterBytes).orElse(0L);
-    }
-
-    @Override
-    public ReplicaStatus status() {
-        Optional<ReplicaStatus.FilterStatus> filterFiles = filters.status();
-        return new ReplicaStatus(
-                sizeWith(filterFiles),
-                openSegments().map(SegmentLog::segments).orElse(0),
-                catchUp(),
-                scrub.status(),
-                filterFiles,
-                Optional.ofNullable(failure));
-    }
-
-    @Override
-    public Optional<RemoteStatus> remoteStatus() {
-        return remote.status();
-    }
-
-    /** How far a learner has caught up; empty for a voter. */
-    private Optional<ReplicaStatus.CatchUpProgress> catchUp() {
-        ReplicaDriver running = driver;
-        return running == null
-                        || failure != null
-                        || running.state()
-                                .stored()
-                                .members()
-                                .isVoter(running.state().self())
-                ? Optional.empty()
-                : Optional.of(running.progress());
     }
 
     @Override

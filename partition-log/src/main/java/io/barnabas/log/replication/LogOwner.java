@@ -15,7 +15,7 @@ record LogOwner(LocalReplica replica, ChangedReplicas.Flag written) implements R
 
     @Override
     public void failed(String reason, Throwable cause) {
-        replica.failToWrite(reason, cause);
+        replica.failures().failToWrite(reason, cause);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.rules.SpaceLimits;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -58,11 +57,11 @@ final class OutOfSpaceReplicas {
     }
 
     /** Notes a replica that could not write, or could not be opened. Called on a thread that may block. */
-    void failed(LocalReplica replica, String reason) {
+    void failed(LocalReplica replica, ReplicaFailure failure) {
         directories.of(replica.partitionId()).ifPresent(directory -> {
             long usable = directory.volume().usableBytes();
             boolean isEmpty = usable >= 0 && usable < NO_SPACE_BYTES;
-            if (isEmpty || SpaceLimits.isLackOfSpace(reason)) {
+            if (isEmpty || failure.kind() == ReplicaFailure.Kind.OUT_OF_SPACE) {
                 directory.room().writeFailed();
                 stopped.put(
                         replica.partitionId(),

@@ -2,9 +2,12 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.AppendOutcome;
 import io.barnabas.log.AppendRefusal;
+import io.barnabas.log.AppendableReplica;
 import io.barnabas.log.PartitionReplica.Acks;
 import io.barnabas.log.ProducerContext;
 import io.barnabas.log.RecordValidator;
+import io.barnabas.log.TrimOutcome;
+import io.barnabas.log.TruncationPoint;
 import io.barnabas.log.rules.BatchCheck;
 import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.TransactionEnd;
@@ -14,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Checks the batches that clients and transaction coordinators send to a replica, and passes them to its lane. */
-final class ReplicaAppends {
+final class ReplicaAppends implements AppendableReplica {
 
     private final LocalReplica replica;
     private final ReplicaEnvironment environment;
@@ -26,7 +29,8 @@ final class ReplicaAppends {
         this.intake = new AppendIntake(environment.intake(), environment.unpacking(), environment.clockMs());
     }
 
-    CompletableFuture<AppendOutcome> append(
+    @Override
+    public CompletableFuture<AppendOutcome> append(
             ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable release) {
         CompletableFuture<AppendOutcome> appended = intake.take(batch, replica.config(), validator, valid -> {
             PendingAppend pending = new PendingAppend(
@@ -46,7 +50,8 @@ final class ReplicaAppends {
         return appended;
     }
 
-    CompletableFuture<AppendOutcome> endTransaction(TransactionEnd end) {
+    @Override
+    public CompletableFuture<AppendOutcome> endTransaction(TransactionEnd end) {
         ByteBuffer marker = TransactionMarker.of(end, environment.clockMs().getAsLong());
         PendingAppend pending = new PendingAppend(
                 new BatchCheck.Valid(BatchHeader.parse(marker, 0), marker, BatchCheck.NO_TIME),
@@ -89,5 +94,44 @@ final class ReplicaAppends {
             giveBack.run();
             release.run();
         };
+    }
+
+    @Override
+    public Optional<String> insyncDelay() {
+        return Optional.ofNullable(replica.driver())
+                .flatMap(running -> running.leader().insyncDelay());
+    }
+
+    @Override
+    public CompletableFuture<TrimOutcome> trimTo(long offset) {
+        if (replica.leads()
+                && !replica.knowsHighWatermark()
+                && (offset == HIGH_WATERMARK || offset > replica.highWatermark())) {
+            return CompletableFuture.completedFuture(
+                    new TrimOutcome.Refused(AppendRefusal.NOT_ENOUGH_REPLICAS, replica.unknownEnd()));
+        }
+        return replica.remote().isEnabled() ? replica.remote().trimTo(offset) : trimLocally(offset);
+    }
+
+    CompletableFuture<TrimOutcome> trimLocally(long offset) {
+        CompletableFuture<TrimOutcome> outcome = new CompletableFuture<>();
+        replica.execute(() -> {
+            ReplicaDriver running = replica.driver();
+            if (running == null || replica.failures().hasFailed()) {
+                outcome.complete(new TrimOutcome.Refused(AppendRefusal.NOT_LEADER, replica + " is not running"));
+            } else {
+                running.leader().trimTo(offset, outcome);
+            }
+        });
+        return outcome;
+    }
+
+    @Override
+    public CompletableFuture<TruncationPoint> truncationPoint(long forkOffset) {
+        TruncationPoint stopped = new TruncationPoint.NotReady(replica + " is not running");
+        return replica.ask(running -> TruncationLookup.find(replica, running, forkOffset, environment.copier()))
+                .thenCompose(found -> found.orElse(CompletableFuture.completedFuture(stopped)))
+                .exceptionally(
+                        error -> new TruncationPoint.NotReady(replica + " cannot be read: " + error.getMessage()));
     }
 }

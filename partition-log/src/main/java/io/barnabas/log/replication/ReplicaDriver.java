@@ -218,7 +218,7 @@ final class ReplicaDriver {
         storing = true;
         durable.whenComplete((done, error) -> replica.execute(() -> {
             if (error != null) {
-                replica.failToWrite("cannot write: " + error.getMessage(), error);
+                replica.failures().failToWrite("cannot write: " + error.getMessage(), error);
             } else {
                 storing = false;
                 goOn();

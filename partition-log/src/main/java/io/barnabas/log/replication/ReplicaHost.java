@@ -437,9 +437,9 @@ public final class ReplicaHost implements PartitionHost {
             return CompletableFuture.completedFuture(null);
         }
         long room = target.get().space().roomBytes();
-        if (!moves.isMoving(id) && replica.sizeInBytes() >= room) {
-            return CompletableFuture.failedFuture(new IOException(
-                    replica + " has " + replica.sizeInBytes() + " bytes, and " + directory + " has room for " + room));
+        if (!moves.isMoving(id) && replica.observer().sizeInBytes() >= room) {
+            return CompletableFuture.failedFuture(new IOException(replica + " has "
+                    + replica.observer().sizeInBytes() + " bytes, and " + directory + " has room for " + room));
         }
         return moves.move(id, target.get());
     }

@@ -3,7 +3,6 @@ package io.barnabas.log.replication;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.LogFeatures;
 import io.barnabas.log.LostDataException;
-import io.barnabas.log.ReplicaStatus;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.journal.DiskWriter;
@@ -167,8 +166,7 @@ final class ReplicaLog implements Closeable {
         Path directory = setting.directory();
         Optional<String> fault = RepairMark.read(files, directory);
         if (fault.isPresent()) {
-            throw new LostDataException(
-                    "it was stopped earlier because it " + fault.get() + "; " + ReplicaStatus.NEEDS_REPAIR);
+            throw new LostDataException("it was stopped earlier because it " + fault.get());
         }
         CompletableFuture<LogWriter> writer = new CompletableFuture<>();
         EvictedProducers evicted = EvictedProducers.open(

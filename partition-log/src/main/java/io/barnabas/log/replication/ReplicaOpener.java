@@ -103,7 +103,7 @@ final class ReplicaOpener {
             run(replica, new ReplicaDriver(replica, environment, opened.log(), state, List.of()));
         } catch (IOException | RuntimeException e) {
             replicas.put(id, replica);
-            replica.failToWrite("cannot be opened: " + DiskFault.reasonOf(e), e);
+            replica.failures().failToWrite("cannot be opened: " + DiskFault.reasonOf(e), e);
         }
         return replica;
     }

@@ -2,13 +2,22 @@ package io.barnabas.log.replication;
 
 import io.barnabas.log.LogSlice;
 import io.barnabas.log.PartitionReplica;
+import io.barnabas.log.PartitionReplica.EpochEnd;
 import io.barnabas.log.PartitionReplica.Leadership;
+import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.PartitionReplica.Offsets;
 import io.barnabas.log.PartitionReplica.Registration;
+import io.barnabas.log.PartitionReplica.TimestampOffset;
 import io.barnabas.log.ReadOutcome;
+import io.barnabas.log.ReadableReplica;
+import io.barnabas.log.RemoteStatus;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.log.rules.OffsetRange;
+import io.barnabas.log.rules.SearchTerm;
 import io.barnabas.log.segment.PageCache;
+import io.barnabas.log.segment.SegmentLog;
+import io.barnabas.log.tier.RemoteLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -19,13 +28,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The read side of a replica: reads its log for clients, and notifies readers of changes. This is the one place that decides
  * whether a read may run on the caller's event loop, or has to go to the {@link ReadThreads}.
  */
-final class ReplicaReads {
+final class ReplicaReads implements ReadableReplica {
 
     /** How long a reader waits before it repeats a read that the read threads have rejected. */
     private static final long BUSY_RETRY_MS = 50;
@@ -48,7 +58,8 @@ final class ReplicaReads {
     }
 
     /** See {@link PartitionReplica#read}. */
-    ReadOutcome read(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
+    @Override
+    public ReadOutcome read(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
         return read(offset, Long.MAX_VALUE, maxBytes, atLeastOne, isolation);
     }
 
@@ -96,7 +107,9 @@ final class ReplicaReads {
     }
 
     /** See {@link PartitionReplica#readAsync}. */
-    CompletableFuture<ReadOutcome> readAsync(long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
+    @Override
+    public CompletableFuture<ReadOutcome> readAsync(
+            long offset, int maxBytes, boolean atLeastOne, IsolationLevel isolation) {
         if (!hasServedAsFollower && !replica.leads()) {
             hasServedAsFollower = true;
         }
@@ -116,6 +129,51 @@ final class ReplicaReads {
             return CompletableFuture.completedFuture(
                     new ReadOutcome.Loading(replica.offsets(), "too many reads are waiting for " + directory.get()));
         }
+    }
+
+    @Override
+    public ReadOutcome readBelow(long offset, long endOffset, int maxBytes, IsolationLevel isolation) {
+        return read(offset, endOffset, maxBytes, true, isolation);
+    }
+
+    @Override
+    public long compactionLimit() {
+        if (!replica.config().compaction().enabled()) {
+            return 0;
+        }
+        // The newest segment is never compacted on the disk, but parts of it may be uploaded already.
+        long limit = Math.max(
+                replica.segments().map(SegmentLog::newestBase).orElse(0L),
+                replica.remoteStatus().map(RemoteStatus::endOffset).orElse(0L));
+        return Math.min(limit, replica.offsets().lastStableOffset());
+    }
+
+    @Override
+    public OffsetRange lastCandidates(SearchTerm term, long fromOffset, long toOffset) {
+        return replica.filters().lastCandidates(term, new OffsetRange(fromOffset, toOffset));
+    }
+
+    @Override
+    public CompletableFuture<TimestampOffset> offsetFor(OffsetQuery query, IsolationLevel isolation) {
+        boolean knowsEnd = replica.knowsHighWatermark();
+        RemoteLog remote = replica.remote();
+        CompletableFuture<TimestampOffset> found = remote.isEnabled()
+                ? remote.offsetFor(query, isolation)
+                : replica.local().offsetFor(query, isolation);
+        return knowsEnd
+                ? found
+                : found.thenCompose(answer -> query.dependsOnEnd(answer)
+                        ? CompletableFuture.failedFuture(new OffsetNotAvailableException(replica.unknownEnd()))
+                        : found);
+    }
+
+    @Override
+    public EpochEnd endOf(int leaderEpoch) {
+        boolean isOlder = leaderEpoch >= 0
+                && leaderEpoch < replica.history().starts().getFirst().epoch();
+        return isOlder && replica.remote().isEnabled()
+                ? replica.remote().endOfOlder(leaderEpoch)
+                : replica.local().endOf(leaderEpoch);
     }
 
     /** Whether a consumer has fetched from this replica since the start while it did not lead, as those in its rack do. */
@@ -187,7 +245,8 @@ final class ReplicaReads {
     }
 
     /** See {@link PartitionReplica#watch}. */
-    Registration watch(Runnable listener) {
+    @Override
+    public Registration watch(Runnable listener) {
         Watcher watcher = new Watcher() {
             @Override
             void changed() {
@@ -199,7 +258,8 @@ final class ReplicaReads {
     }
 
     /** See {@link PartitionReplica#whenAbove}. */
-    Registration whenAbove(long offset, IsolationLevel isolation, Runnable wake) {
+    @Override
+    public Registration whenAbove(long offset, IsolationLevel isolation, Runnable wake) {
         Waiter waiter = new Waiter(offset, isolation, wake);
         boolean isRemote = replica.offsets().isRemote(offset);
         if ((isRemote || waiter.hasRecords())

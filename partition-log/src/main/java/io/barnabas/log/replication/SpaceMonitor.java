@@ -127,7 +127,9 @@ final class SpaceMonitor implements AutoCloseable {
 
     private Map<String, Long> topicSizes(List<LogDirectory> sharing) {
         Map<String, Long> sizes = new HashMap<>();
-        replicasIn(sharing).forEach(replica -> sizes.merge(replica.topic(), replica.sizeInBytes(), Long::sum));
+        replicasIn(sharing)
+                .forEach(replica ->
+                        sizes.merge(replica.topic(), replica.observer().sizeInBytes(), Long::sum));
         return sizes;
     }
 

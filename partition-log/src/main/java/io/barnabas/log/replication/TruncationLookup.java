@@ -42,7 +42,7 @@ final class TruncationLookup {
                     try {
                         return new TruncationPoint.Found(generation, end, scan(segments, forkOffset, end));
                     } catch (IOException e) {
-                        replica.failToRead(driver.log(), e);
+                        replica.failures().failToRead(driver.log(), e);
                         return new TruncationPoint.NotReady(replica + " cannot be read: " + e.getMessage());
                     }
                 },

@@ -1,0 +1,33 @@
+package io.barnabas.log;
+
+import io.barnabas.log.rules.ProducerEntry;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The methods of a {@link PartitionReplica} that describe its state to operators and to the node. None blocks.
+ */
+public interface ObservableReplica {
+
+    /** The offset up to which the follower on a node has the log; -1 when that is not known, as on all but the leader. */
+    long followerEndOffset(int node);
+
+    /** The leader epoch of the newest batch, committed or not; empty when the log is empty. */
+    OptionalInt latestEpoch();
+
+    /** The idempotent producers known from the committed part of the log, in no order. */
+    CompletableFuture<Collection<ProducerEntry>> producers();
+
+    /** Size, progress and condition, for {@code partition describe} and metrics. */
+    ReplicaStatus status();
+
+    /** Returns the leader's ability to commit; empty unless this replica leads and serves clients. */
+    Optional<CommitStatus> commitStatus();
+
+    /** The condition of the part in the remote storage; empty unless this replica leads a tiered partition. */
+    default Optional<RemoteStatus> remoteStatus() {
+        return Optional.empty();
+    }
+}
