@@ -20,6 +20,8 @@
     <module>net/transport</module>
     <module>net/server</module>
     <module>cli</module>
+    <module>cli/bench</module>
+    <module>cli/packages</module>
     <module>chaos-tests</module>
   </modules>
 
@@ -171,6 +173,11 @@
       <dependency>
         <groupId>io.barnabas</groupId>
         <artifactId>net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.barnabas</groupId>
+        <artifactId>bench</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

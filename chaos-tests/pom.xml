@@ -16,6 +16,12 @@
       <groupId>io.barnabas</groupId>
       <artifactId>cli</artifactId>
     </dependency>
+    <!-- The tests of the manual check the commands of 'barnabas bench' too. -->
+    <dependency>
+      <groupId>io.barnabas</groupId>
+      <artifactId>bench</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

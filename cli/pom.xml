@@ -11,6 +11,10 @@
 
   <artifactId>cli</artifactId>
 
+  <properties>
+    <cli.directory>${project.basedir}</cli.directory>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.barnabas</groupId>
@@ -21,22 +25,18 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>
-    <!-- Named here so that projects that depend on this one get it, and not the older one of kafka-streams. -->
+    <!-- Named here so that a project that also uses kafka-streams gets this version, and not its older one. -->
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>
-    <!-- For 'bench streams'. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -84,6 +84,21 @@
       </resource>
     </resources>
     <plugins>
+      <!-- The tests of cli/bench run commands with the same helpers. The jar is also made, empty, when tests are skipped. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
@@ -102,19 +117,6 @@
             <configuration>
               <descriptors>
                 <descriptor>src/main/assembly/directory.xml</descriptor>
-              </descriptors>
-            </configuration>
-          </execution>
-          <execution>
-            <id>archive</id>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <skipAssembly>${archive.skip}</skipAssembly>
-              <descriptors>
-                <descriptor>src/main/assembly/archive.xml</descriptor>
               </descriptors>
             </configuration>
           </execution>
@@ -192,35 +194,6 @@
                   <arguments>
                     <argument>${project.build.directory}/${distribution}</argument>
                   </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Packages for people who have no Java: mvn -B package -Pdist -DskipTests -->
-    <profile>
-      <id>dist</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>packages</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${project.basedir}/src/main/scripts/make-packages</executable>
-                  <arguments>
-                    <argument>${project.build.directory}/barnabas-${project.version}</argument>
-                  </arguments>
-                  <!-- Of the JDK that compiles, not of the one that runs Maven. -->
-                  <toolchainJavaHomeEnvName>JAVA_HOME</toolchainJavaHomeEnvName>
                 </configuration>
               </execution>
             </executions>

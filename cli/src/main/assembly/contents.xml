@@ -3,7 +3,7 @@
            xsi:schemaLocation="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0 http://maven.apache.org/xsd/component-2.2.0.xsd">
   <fileSets>
     <fileSet>
-      <directory>src/main/scripts</directory>
+      <directory>${cli.directory}/src/main/scripts</directory>
       <outputDirectory>bin</outputDirectory>
       <includes>
         <include>barnabas</include>
@@ -11,12 +11,12 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../conf</directory>
+      <directory>${cli.directory}/../conf</directory>
       <outputDirectory>conf</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/..</directory>
+      <directory>${cli.directory}/..</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>LICENSE</include>
@@ -27,6 +27,13 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <scope>runtime</scope>
+      <!-- The archive has those of the benchmarks in bench/. -->
+      <excludes>
+        <exclude>io.barnabas:packages</exclude>
+        <exclude>io.barnabas:bench</exclude>
+        <exclude>org.apache.kafka:kafka-streams</exclude>
+        <exclude>org.hdrhistogram:HdrHistogram</exclude>
+      </excludes>
     </dependencySet>
     <!-- Else these would be unpacked into the temporary directory, which may be read-only or mounted with noexec. -->
     <dependencySet>

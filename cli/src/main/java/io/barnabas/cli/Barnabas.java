@@ -8,7 +8,6 @@ import io.barnabas.cli.apply.ApplyCommand;
 import io.barnabas.cli.apply.ExportCommand;
 import io.barnabas.cli.aside.SetAsideCommand;
 import io.barnabas.cli.balance.BalanceCommand;
-import io.barnabas.cli.bench.BenchCommand;
 import io.barnabas.cli.config.ConfigCommand;
 import io.barnabas.cli.container.ContainerStart;
 import io.barnabas.cli.delayed.DelayedCommand;
@@ -118,8 +117,8 @@ public final class Barnabas implements Callable<Integer> {
             LinkCommands.class,
             RestoreCommand.class,
             SetAsideCommand.class,
-            BenchCommand.class,
-            ChaosCommand.class,
+            ModuleGroup.Bench.class,
+            ModuleGroup.Chaos.class,
             ManualCommand.class,
             CompletionCommand.class);
 
@@ -150,9 +149,7 @@ public final class Barnabas implements Callable<Integer> {
             System.setProperty("barnabas.log.level", "INFO");
         }
         CommandLine commandLine = commandLine(arguments);
-        if (arguments.length > 0 && arguments[0].equals(ChaosCommand.NAME)) {
-            ChaosCommand.addCommands(commandLine);
-        }
+
         commandLine.setOut(StandardOutput.open());
         System.exit(commandLine.execute(arguments));
     }
@@ -183,6 +180,7 @@ public final class Barnabas implements Callable<Integer> {
                         && command.getAnnotation(Command.class).name().equals(arguments[0]))
                 .toList();
         (named.isEmpty() ? COMMANDS : named).forEach(commandLine::addSubcommand);
+        ModuleGroup.addCommands(commandLine);
         commandLine.registerConverter(double.class, new DecimalConverter());
         commandLine.registerConverter(Double.class, new DecimalConverter());
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
@@ -258,12 +256,5 @@ public final class Barnabas implements Callable<Integer> {
             String version = Barnabas.class.getPackage().getImplementationVersion();
             return new String[] {"barnabas " + (version == null ? "(not packaged)" : version)};
         }
-    }
-
-    /** Returns every command there is, with the chaos tests' when they are on the class path. */
-    public static CommandLine allCommands() {
-        CommandLine commandLine = commandLine();
-        ChaosCommand.addCommands(commandLine);
-        return commandLine;
     }
 }

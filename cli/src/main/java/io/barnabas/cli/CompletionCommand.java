@@ -49,7 +49,7 @@ final class CompletionCommand implements Runnable {
     public void run() {
         PrintWriter out = spec.commandLine().getOut();
         if (shell == null) {
-            out.print(Completion.script(Barnabas.allCommands()));
+            out.print(Completion.script(Barnabas.commandLine()));
             return;
         }
         String[] parts = input().split("\0", 2);

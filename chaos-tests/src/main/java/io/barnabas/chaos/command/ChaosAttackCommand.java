@@ -3,7 +3,6 @@ package io.barnabas.chaos.command;
 import io.barnabas.chaos.attack.Attack;
 import io.barnabas.chaos.run.AttackRun;
 import io.barnabas.chaos.run.ChaosRun;
-import io.barnabas.cli.ChaosSubcommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
@@ -16,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
             "  barnabas chaos attack --only compaction-bomb,greedy-producers --limit 2s",
             "  barnabas chaos attack --list"
         })
-public final class ChaosAttackCommand implements ChaosSubcommand {
+public final class ChaosAttackCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec;

@@ -2,10 +2,10 @@ package io.barnabas.chaos.command;
 
 import io.barnabas.chaos.rules.plan.Fault;
 import io.barnabas.chaos.rules.plan.Scenarios;
-import io.barnabas.cli.ChaosSubcommand;
 import io.barnabas.cli.shared.Output;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
         description = "List the scenarios and what each does.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas chaos list"})
-public final class ChaosListCommand implements ChaosSubcommand {
+public final class ChaosListCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec;

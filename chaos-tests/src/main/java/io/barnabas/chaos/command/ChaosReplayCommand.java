@@ -4,13 +4,13 @@ import io.barnabas.chaos.report.ReportPage;
 import io.barnabas.chaos.rules.check.Report;
 import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.chaos.run.load.Journal;
-import io.barnabas.cli.ChaosSubcommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Output;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
         description = "Check the journal of a run again. The exit code is 1 if a guarantee was violated.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  barnabas chaos replay --journal chaos-runs/storm-42/journal.jsonl"})
-public final class ChaosReplayCommand implements ChaosSubcommand {
+public final class ChaosReplayCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec;

@@ -4,7 +4,6 @@ import io.barnabas.chaos.report.ReportPage;
 import io.barnabas.chaos.rules.everything.RandomPlan;
 import io.barnabas.chaos.run.ChaosRun;
 import io.barnabas.chaos.run.load.Journal;
-import io.barnabas.cli.ChaosSubcommand;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ import picocli.CommandLine.Spec;
             "  barnabas chaos run --scenario upgrade --upgrade-from barnabas-0.1.0 --duration 3m",
             "  barnabas chaos run --scenario power-loss-all --duration 30s --node-config log.flush=async"
         })
-public final class ChaosRunCommand implements ChaosSubcommand {
+public final class ChaosRunCommand implements Callable<Integer> {
 
     private static final Duration SHORTEST = Duration.ofSeconds(20);
 

@@ -2,7 +2,6 @@ package io.barnabas.chaos.command;
 
 import io.barnabas.chaos.rules.standby.LagFigures;
 import io.barnabas.chaos.run.standby.StandbyRun;
-import io.barnabas.cli.ChaosSubcommand;
 import io.barnabas.cli.shared.Durations;
 import io.barnabas.cli.shared.Output;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
             "  barnabas chaos standby --rounds 58 --seed 42",
             "  barnabas chaos standby --nodes 3 --standby-nodes 3 --delay 100ms"
         })
-public final class ChaosStandbyCommand implements ChaosSubcommand {
+public final class ChaosStandbyCommand implements Callable<Integer> {
 
     private static final Set<Integer> SIZES = Set.of(1, 3, 5);
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(1);

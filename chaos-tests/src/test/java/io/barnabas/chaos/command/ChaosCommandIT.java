@@ -104,7 +104,7 @@ class ChaosCommandIT {
         assertThat(replay.lines().getLast()).startsWith("BROKEN: ");
         assertThat(replay.exit()).isEqualTo(1);
         StringWriter json = new StringWriter();
-        Barnabas.allCommands()
+        Barnabas.commandLine()
                 .setOut(new PrintWriter(json))
                 .setErr(new PrintWriter(new StringWriter()))
                 .execute("chaos", "replay", "--journal", journal.toString(), "--output", "json");

@@ -65,7 +65,7 @@ class AdviceTest {
 
     private static final int MOST_PLACEHOLDERS = 4;
 
-    private final CommandLine all = Barnabas.allCommands();
+    private final CommandLine all = Barnabas.commandLine();
 
     @Test
     void everyAdvisedCommandCanBeTyped() throws IOException {

@@ -41,7 +41,7 @@ class CommandLinesTest {
     private static final Pattern INLINE = Pattern.compile("`((?:\\./|bin/)?barnabas [^`]+)`");
 
     /** Shared by all lines, since creating every command is slow. */
-    private static final CommandLine ALL = Barnabas.allCommands();
+    private static final CommandLine ALL = Barnabas.commandLine();
 
     /**
      * A command line and its location.

@@ -302,7 +302,7 @@ class UniformRunsTest {
                 machines.address(1, Port.HTTP) + "/schema-registry");
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        CommandLine commands = words[0].equals("chaos") ? Barnabas.allCommands() : Barnabas.commandLine(words);
+        CommandLine commands = Barnabas.commandLine(words);
         int exit = commands.setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .setDefaultValueProvider(

@@ -33,7 +33,7 @@ class OffersTest {
         // Options such as --password may prompt for a value, and Maven uses standard input to talk to this process.
         System.setIn(InputStream.nullInputStream());
         try {
-            return Offers.all(Barnabas.allCommands());
+            return Offers.all(Barnabas.commandLine());
         } catch (Exception e) {
             throw new AssertionError(e);
         }

@@ -52,14 +52,14 @@ class StandardOutputTest {
     void helpThatDoesNotArriveFailsInOneLine() {
         for (String option : List.of("--help", "--version")) {
             StringWriter err = new StringWriter();
-            CommandLine barnabas = Barnabas.allCommands();
+            CommandLine barnabas = Barnabas.commandLine();
             barnabas.setOut(to(new Full(), Target.FILE));
             barnabas.setErr(new PrintWriter(err, true));
 
             assertThat(barnabas.execute(option)).isEqualTo(1);
             assertThat(err.toString().lines()).singleElement().asString().contains("No space left on device");
         }
-        CommandLine barnabas = Barnabas.allCommands();
+        CommandLine barnabas = Barnabas.commandLine();
         barnabas.setOut(to(new Full(), Target.PIPE));
         assertThat(barnabas.execute("--help")).isEqualTo(OutputException.CLOSED_PIPE_EXIT);
     }

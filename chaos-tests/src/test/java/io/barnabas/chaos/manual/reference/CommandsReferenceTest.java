@@ -31,7 +31,7 @@ class CommandsReferenceTest {
         }
     }
 
-    private final CommandSpec root = Barnabas.allCommands().getCommandSpec();
+    private final CommandSpec root = Barnabas.commandLine().getCommandSpec();
     private final List<CommandSpec> commands = below(root).toList();
     private final List<Argument> common = commonOptions(commands);
 

@@ -70,7 +70,7 @@ class AccessMatrixTest {
             Files.write(Path.of("target/access-matrix.txt"), answers);
             assertThat(answers)
                     .isEqualTo(Files.readAllLines(
-                            Path.of("src/test/resources/io/barnabas/net/security/access/kafka-4.4.0.txt")));
+                            Path.of("src/test/resources/io/barnabas/net/broker/security/access/kafka-4.4.0.txt")));
         }
     }
 }
