@@ -24,7 +24,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * What an application does with kafka-clients, in calls that every release since 2.1 has. Prints a line for each step; see run.
+ * The work of an application with kafka-clients, in calls that every release since 2.1 has. Prints a line for each step; see run.
  *
  * <p>Arguments: bootstrap servers, a name for topics and groups, after how many milliseconds the nodes forget a producer.
  */

@@ -20,7 +20,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * What applications notice while nodes restart: stock clients at their defaults write, commit transactions and read in groups until
+ * Measures the effects on applications while nodes restart: stock clients at their defaults write, commit transactions and read in groups until
  * the standard input ends. The topic of pairs has two replicas, the others three. Prints the longest wait of each client then, and
  * exits with 1 if an error reached any of them or a record is missing.
  *

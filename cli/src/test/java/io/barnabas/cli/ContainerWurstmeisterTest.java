@@ -45,7 +45,7 @@ class ContainerWurstmeisterTest extends ContainerFixture {
             CUSTOM_INIT_SCRIPT=true                                            ~ CUSTOM_INIT_SCRIPT is not run
             KAFKA_CREATE_TOPICS=a:1:1:compact,delete, b:1:3                    ~ topic 'b' 3 replicas
             """)
-    void whatCannotWorkIsRefusedWithItsCause(String variables, String cause) throws Exception {
+    void invalidInputIsRefusedWithItsCause(String variables, String cause) throws Exception {
         assertThat(start(variables.split(";")).refusal()).contains(cause);
     }
 

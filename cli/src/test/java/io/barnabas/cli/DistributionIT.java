@@ -97,7 +97,7 @@ class DistributionIT {
         assertThat(verify.exit()).as(verify.err()).isZero();
     }
 
-    /** RocksDB's own way is to unpack its library at each start and to delete it at the end, which a kill prevents. */
+    /** RocksDB's own way is to decompress its library at each start and to delete it at the end, which a kill prevents. */
     @Test
     @EnabledOnOs(OS.LINUX)
     void aKilledNodeLeavesNothingInTheTemporaryDirectory() throws IOException {

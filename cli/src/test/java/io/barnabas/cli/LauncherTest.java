@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code bin/barnabas} starts, seen by a program that stands in for Java. */
+/** The command that {@code bin/barnabas} starts, as seen by a program that stands in for Java. */
 class LauncherTest {
 
     private static final String SAYS_HOW_IT_WAS_STARTED = """

@@ -10,7 +10,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
 /**
- * What one command line did, run inside this process.
+ * The result of one command line that was run inside this process.
  *
  * @param exit its exit code
  * @param out what it printed

@@ -198,7 +198,7 @@ class GroupFailoverTest {
     }
 
     @Test
-    void whatMayOrMayNotBeCommittedIsReadAgain() throws Exception {
+    void stateWithAnUncertainCommitIsReadAgain() throws Exception {
         String group = groupOf(3, "group");
         GroupResponse.Joined member = join(group);
         long epoch = image().coordinator(group).epoch();

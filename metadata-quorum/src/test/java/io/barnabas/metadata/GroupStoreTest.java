@@ -176,7 +176,7 @@ class GroupStoreTest {
     }
 
     @Test
-    void whatIsClosedSaysSo() throws Exception {
+    void aClosedInstanceReportsThatItIsClosed() throws Exception {
         GroupStore store = new GroupStore();
         store.restore(directory.resolve("live"), Optional.empty());
         store.close();

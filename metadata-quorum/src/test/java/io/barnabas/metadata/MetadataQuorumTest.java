@@ -233,7 +233,7 @@ class MetadataQuorumTest {
 
     @Test
     @RunsConcurrently
-    void whoTakesTimeOverAnIndexHoldsUpNobodyElse() throws Exception {
+    void aSlowWaiterForAnIndexBlocksNoOther() throws Exception {
         try (LocalQuorum quorum = new LocalQuorum(directory, 1, 1000)) {
             MetadataQuorum node = quorum.node(quorum.leader());
             CountDownLatch enough = new CountDownLatch(1);
@@ -266,7 +266,7 @@ class MetadataQuorumTest {
 
     @Test
     @RunsConcurrently
-    void whatACrashLeavesBesideASnapshotDoesNoHarm() throws Exception {
+    void filesThatACrashLeavesBesideASnapshotAreHarmless() throws Exception {
         try (LocalQuorum quorum = new LocalQuorum(directory, 1, 20)) {
             quorum.leader();
             accept(quorum.node(1), new MetadataCommand.InitCluster(CLUSTER));

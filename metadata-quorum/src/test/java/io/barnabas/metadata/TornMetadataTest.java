@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a power cut may leave of the entries that were being written. */
+/** The remains, after a power cut, of the entries that were being written. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("cluster")
 class TornMetadataTest {
@@ -78,7 +78,7 @@ class TornMetadataTest {
     }
 
     @Test
-    void whatWasCutOffAnywhereInTheLastEntriesIsForgotten() throws Exception {
+    void aTornWriteInTheLastEntriesIsDiscarded() throws Exception {
         for (int from = ends.get(ends.size() - 3); from <= ends.getLast(); from++) {
             int at = from;
             int left = (int) ends.stream().filter(end -> end <= at).count() - 1;

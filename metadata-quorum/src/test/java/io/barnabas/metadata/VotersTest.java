@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Who votes changes while the quorum runs; and how many must live for it to go on changes with it. */
+/** Changes of the voters of a running quorum, and the majority that it needs afterwards. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("cluster")
 class VotersTest {

@@ -56,7 +56,7 @@ public final class DecompressionBudget {
             throws UnreadableRecordsException, InterruptedIOException {
         long memory = RecordStream.memory(batch, header);
         check(memory);
-        long limit = RecordStream.largestUnpacked(header.sizeInBytes());
+        long limit = RecordStream.largestDecompressed(header.sizeInBytes());
         try (Loan loan = borrow(memory);
                 RecordStream records = RecordStream.open(batch, header, new RecordStream.Limits(limit, loan))) {
             return reader.read(records);

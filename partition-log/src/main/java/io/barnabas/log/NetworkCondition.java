@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a node has learned about its network beyond the heartbeats of its replicas.
+ * A node's knowledge of its network beyond the heartbeats of its replicas.
  *
  * @param roundTripsMs the round-trip times to other nodes, for which timeouts allow
  * @param severed the nodes that are running, but cannot exchange records with this one in at least one direction

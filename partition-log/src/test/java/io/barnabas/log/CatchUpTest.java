@@ -90,7 +90,7 @@ class CatchUpTest {
 
     /** What a producer sends next, or again, is judged by replicas that have never seen its batches. */
     @Test
-    void whoBeginsBehindATrimLearnsOfProducersFromItsLeader() throws Exception {
+    void aReplicaThatBeginsAfterATrimGetsTheProducersFromItsLeader() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 3, FlushMode.SYNC)) {
             UUID group = hosts.create("t", SMALL_SEGMENTS);
             PartitionReplica leader = hosts.leader(group);

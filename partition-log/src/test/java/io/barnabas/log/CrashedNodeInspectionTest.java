@@ -95,7 +95,7 @@ class CrashedNodeInspectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"directory", "hole", "short segment", "segment"})
-    void whatTheJournalRestoresIsANoteAndIsDumped(String lost) throws Exception {
+    void batchesThatTheJournalRestoresAreNotedAndDumped(String lost) throws Exception {
         Path first = segments().getFirst();
         long second = Long.parseLong(segments().get(1).getFileName().toString().substring(0, 20));
         switch (lost) {
@@ -160,7 +160,7 @@ class CrashedNodeInspectionTest {
     }
 
     @Test
-    void whatWasNotCheckedIsNamed() throws Exception {
+    void uncheckedPartsAreNamed() throws Exception {
         Path copy = directory.resolve("copy");
         TestFolders.copy(root, copy);
         Files.createFile(copy.resolve("log/start-offset.tmp"));

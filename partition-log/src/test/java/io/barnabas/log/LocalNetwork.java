@@ -168,7 +168,7 @@ final class LocalNetwork {
         }
 
         @Override
-        public void forsake(int node) {}
+        public void redial(int node) {}
 
         private void deliver(int to, ByteBuffer frame) {
             Node target = nodes.get(to);

@@ -150,7 +150,7 @@ class LostFilesTest {
 
     /** Versions before this one did not write down up to where a log was durable. */
     @Test
-    void whatAnOlderVersionHasLeftOpensWholeAndIsGuardedFromThenOn() throws Exception {
+    void dataOfAnOlderVersionOpensWholeAndIsGuardedFromThenOn() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
             hosts.filesOnFirstWrite(false);
             UUID whole = hosts.create("whole", SMALL);

@@ -44,7 +44,7 @@ class MemoryShareTest {
     }
 
     @Test
-    void whoNoLongerWaitsHoldsUpNobody() {
+    void aCancelledWaiterBlocksNoOther() {
         share.take(60);
         MemoryShare.Reservation large = share.takeWhenLeft(80, () -> granted.add("large"));
         share.takeWhenLeft(10, () -> granted.add("small"));
@@ -126,7 +126,7 @@ class MemoryShareTest {
     }
 
     @Test
-    void whatCannotBeIsToldAtOnce() {
+    void anImpossibleRequestIsRefusedAtOnce() {
         assertThatIllegalArgumentException().isThrownBy(() -> share.takeWhenLeft(101, () -> {}));
         assertThatIllegalStateException().isThrownBy(() -> share.give(1));
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What acks=all has acknowledged, and whose power or processes it survives with each {@code log.flush}. */
+/** The crashes and power losses that records acknowledged with acks=all survive, for each {@code log.flush}. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("cluster")

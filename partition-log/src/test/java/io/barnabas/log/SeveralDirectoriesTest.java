@@ -216,7 +216,7 @@ class SeveralDirectoriesTest {
     }
 
     @Test
-    void whatCannotBeMovedStaysWhereItIs() throws Exception {
+    void aReplicaThatCannotBeMovedStays() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC, 2, id -> SegmentFiles.direct())) {
             ReplicaHost host = hosts.host(1);
             UUID group = hosts.create("t", LogConfig.DEFAULT);

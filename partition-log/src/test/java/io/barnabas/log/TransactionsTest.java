@@ -92,7 +92,7 @@ class TransactionsTest {
 
     /** Of the older protocol, in which a transaction does not change the epoch: only the marker tells that one has ended. */
     @Test
-    void whatWasSaidBeforeAnEndSaysNothingOfTheNextTransaction() throws Exception {
+    void aVerificationBeforeAMarkerDoesNotCoverTheNextTransaction() throws Exception {
         try (LocalHosts hosts = new LocalHosts(directory, 1, FlushMode.SYNC)) {
             PartitionReplica leader = hosts.leader(hosts.create("t", LogConfig.DEFAULT));
             Coordinator coordinator = new Coordinator();

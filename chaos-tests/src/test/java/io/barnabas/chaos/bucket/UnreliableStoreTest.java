@@ -89,7 +89,7 @@ class UnreliableStoreTest {
     }
 
     @Test
-    void whatIsWrittenDuringASwapIsSeenOnlyInItsGaps() throws IOException {
+    void writesDuringASwapAreSeenOnlyInItsGaps() throws IOException {
         CompletableFuture<String> hit = store.swap(Request.SEGMENT_UPLOAD, GAP, 2);
         store.serve(put(MANIFEST, "m"));
         assertThat(hit).isNotDone();

@@ -45,12 +45,12 @@ class UniformOptionsTest {
     }
 
     @Test
-    void whatShowsSomethingHasJsonOutput() {
+    void commandsThatShowFactsHaveJsonOutput() {
         assertThat(having(Output.class)).containsAll(commands(Kind.SHOWS, Kind.STREAMS, Kind.REPORTS));
     }
 
     @Test
-    void whatHasADryRunHasJsonOutput() {
+    void commandsWithADryRunHaveJsonOutput() {
         assertThat(COMMANDS.keySet())
                 .filteredOn(name -> COMMANDS.get(name).findOption("--dry-run") != null)
                 .contains("topic delete", "group redrive")
@@ -58,7 +58,7 @@ class UniformOptionsTest {
     }
 
     @Test
-    void whatDestroysDataHasADryRunAndAsks() {
+    void destructiveCommandsHaveADryRunAndAsk() {
         assertThat(having(Confirmation.class)).containsExactlyInAnyOrderElementsOf(commands(Kind.DESTROYS));
         assertThat(COMMANDS.keySet())
                 .filteredOn(name -> COMMANDS.get(name).findOption("--yes") != null)

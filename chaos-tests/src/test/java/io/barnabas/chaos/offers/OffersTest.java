@@ -41,7 +41,7 @@ class OffersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"commands", "settings", "http", "kafka", "java", "metrics"})
-    void whatReleasesHaveOfferedIsStillThere(String list) throws IOException {
+    void everythingThatReleasesHaveOfferedStillExists(String list) throws IOException {
         Path file = LISTS.resolve(list + ".txt");
         SortedSet<String> today = TODAY.get(list);
         List<String> lines = Files.readAllLines(file);
@@ -92,7 +92,7 @@ class OffersTest {
     }
 
     @Test
-    void whatIsGoneOrAskedForIsFound() {
+    void removedAndNewlyRequiredItemsAreFound() {
         Set<String> offered = Set.of("get /a", "get /a b is integer", "get /a needs c", "get /a needs d or e");
         assertThat(missing(offered, Set.of("get /a", "get /a b is string"))).containsExactly("get /a b is integer");
         assertThat(demanded(offered, Set.of("get /a needs c", "get /a needs d or e or f", "get /new needs g")))

@@ -41,14 +41,14 @@ class AlternationTest {
     }
 
     @Test
-    void whatCannotBeginIsTold() {
+    void aFaultThatCannotBeginIsReported() {
         assertThatThrownBy(() -> new Alternation(AlternationTest::fail, () -> done.add("right"), FOREVER))
                 .isInstanceOf(HostCommandException.class);
         assertThat(done).isEmpty();
     }
 
     @Test
-    void whatFailsLaterIsToldAtTheEndAndPutRight() {
+    void aLaterFailureIsReportedAtTheEndAndRepaired() {
         Runnable wrong = () -> {
             done.add("wrong");
             if (done.size() > 1) {

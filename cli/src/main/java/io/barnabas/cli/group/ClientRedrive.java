@@ -5,7 +5,7 @@ import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.net.Causes;
 import io.barnabas.net.feature.share.rules.Redrive;
 import io.barnabas.net.feature.share.rules.Redrive.Letter;
-import io.barnabas.net.feature.share.rules.SentHome;
+import io.barnabas.net.feature.share.rules.RedriveProgress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -122,7 +122,7 @@ record ClientRedrive(
     }
 
     @Override
-    public SentHome progress(int partition) {
+    public RedriveProgress progress(int partition) {
         return queue.progress(partition);
     }
 

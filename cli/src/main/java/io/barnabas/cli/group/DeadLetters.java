@@ -9,7 +9,7 @@ import io.barnabas.cli.shared.PartitionRef;
 import io.barnabas.cli.shared.Permissions;
 import io.barnabas.cli.shared.Program;
 import io.barnabas.net.feature.share.rules.LetterNotes;
-import io.barnabas.net.feature.share.rules.SentHome;
+import io.barnabas.net.feature.share.rules.RedriveProgress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
@@ -38,7 +38,7 @@ final class DeadLetters {
     private final Admin admin;
     private final String group;
     private final String topic;
-    private final Map<TopicPartition, SentHome> sent = new TreeMap<>(PartitionRef.ORDER);
+    private final Map<TopicPartition, RedriveProgress> sent = new TreeMap<>(PartitionRef.ORDER);
 
     DeadLetters(ClusterClient cluster, Admin admin, String group) {
         this.cluster = cluster;
@@ -93,7 +93,9 @@ final class DeadLetters {
                     cluster.get(admin.listConsumerGroupOffsets(memory()).partitionsToOffsetAndMetadata());
             for (TopicPartition partition : partitions) {
                 OffsetAndMetadata known = committed.get(partition);
-                SentHome home = known == null ? new SentHome(0, "") : new SentHome(known.offset(), known.metadata());
+                RedriveProgress home = known == null
+                        ? new RedriveProgress(0, "")
+                        : new RedriveProgress(known.offset(), known.metadata());
                 sent.put(partition, home);
                 consumer.seek(partition, Math.max(requireNonNull(begins.get(partition)), home.position()));
             }
@@ -102,7 +104,7 @@ final class DeadLetters {
                     && partitions.stream().anyMatch(one -> consumer.position(one) < requireNonNull(ends.get(one)))) {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
                     Letter letter = new Letter(record);
-                    SentHome home = requireNonNull(sent.get(letter.at()));
+                    RedriveProgress home = requireNonNull(sent.get(letter.at()));
                     if (wanted && letter.notes().isOf(group) && !home.contains(record.offset())) {
                         home.reach(record.offset());
                         wanted = reader.test(letter);
@@ -123,7 +125,7 @@ final class DeadLetters {
         permissions.requireCommit(memory(), sent.keySet());
     }
 
-    SentHome progress(int partition) {
+    RedriveProgress progress(int partition) {
         return requireNonNull(sent.get(new TopicPartition(topic, partition)));
     }
 

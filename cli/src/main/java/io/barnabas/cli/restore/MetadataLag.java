@@ -3,7 +3,7 @@ package io.barnabas.cli.restore;
 import java.time.Duration;
 
 /**
- * How long a node may answer from old metadata. A restore repeats a request for this time before it believes a bad answer.
+ * The time for which a node may answer from old metadata. A restore repeats a request for this time before it believes a bad answer.
  *
  * @param settings the time for which a leader may refuse records because it lacks the topic's newest settings
  * @param topics the time for which a node may still lack a new topic, or show the deleted one of its name

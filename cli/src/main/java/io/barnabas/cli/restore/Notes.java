@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What the user has to know beside the table of partitions. Each note goes to the standard error at once. For any thread. */
+/** The notes for the user beside the table of partitions. Each note goes to the standard error at once. For any thread. */
 final class Notes {
 
     private static final int NAMED = 10;

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What a restore brings back.
+ * The data that a restore brings back.
  *
  * @param root the {@code storage.url} of the cluster that wrote the backup, if it can be told
  * @param cluster the backup of the whole cluster; empty when only topics are restored

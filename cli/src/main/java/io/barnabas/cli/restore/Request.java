@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What the user has asked for.
+ * The user's request.
  *
  * @param topics names, each with or without {@code /} and the start of a topic id; none for the whole cluster
  * @param configs settings of the restored topics that replace those of the backup

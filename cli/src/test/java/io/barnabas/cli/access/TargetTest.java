@@ -18,7 +18,7 @@ class TargetTest {
         "user:User:User:anna, user:User:User:anna",
         "group:User:anna, group:User:anna"
     })
-    void whatIsShownIsReadAsTheSameTarget(String typed, String shown) {
+    void aPrintedTargetIsParsedAsTheSameTarget(String typed, String shown) {
         assertThat(Target.parse(typed)).hasToString(shown).isEqualTo(Target.parse(shown));
     }
 }

@@ -27,7 +27,7 @@ class TypedValueTest {
         "preallocate, TRUE, true",
         "compression.type, zstd, zstd"
     })
-    void whatKafkaStoresAsANumberIsSentAsOne(String key, String typed, String stored) {
+    void valuesThatKafkaStoresAsNumbersAreSentAsNumbers(String key, String typed, String stored) {
         assertThat(TypedValue.of(key, typed)).isEqualTo(stored);
     }
 

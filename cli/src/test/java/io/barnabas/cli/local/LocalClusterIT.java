@@ -226,7 +226,7 @@ class LocalClusterIT extends ClusterCommands {
     /** What the next program of a pipeline has not read is neither accepted nor committed. */
     @Test
     @Order(7)
-    void whatHeadDoesNotShowIsLeftInTheQueue() throws Exception {
+    void recordsThatHeadDoesNotShowStayInTheQueue() throws Exception {
         succeed("topic create jobs --partitions 1 --replication-factor 3");
         String jobs = IntStream.range(0, 2_000).mapToObj(i -> "job " + i + "\n").collect(Collectors.joining());
         assertThat(barnabas(jobs, "produce jobs").exit()).isZero();

@@ -170,7 +170,7 @@ class LogCommandsTest {
     }
 
     @Test
-    void whatIsDamagedIsDumpedToo() throws IOException {
+    void damagedDataIsDumpedToo() throws IOException {
         flip(segment, 16);
 
         assertThat(Run.of("log", "dump", segment.toString()).out().lines())

@@ -209,7 +209,7 @@ class QuorumFormatCommandTest {
     }
 
     @Test
-    void whatRunsBeforeEachStartFormatsNoDiskThatIsNotMounted() throws Exception {
+    void theStepBeforeEachStartFormatsNoUnmountedDisk() throws Exception {
         Files.writeString(config, SETTINGS.replace("=data", "=one,two"));
         assertThat(format("--if-new").exit()).isZero();
         Files.move(directory.resolve("one"), directory.resolve("unmounted"));

@@ -52,7 +52,7 @@ class LinesTest {
     }
 
     @Test
-    void whatWindowsSavesIsText() throws IOException {
+    void filesSavedOnWindowsAreReadAsText() throws IOException {
         assertThat(lines("\uFEFFa\r\nb".getBytes(StandardCharsets.UTF_8))).containsExactly("a", "b");
         assertThat(lines("\uFEFFa\r\n\r\nb".getBytes(StandardCharsets.UTF_16LE)))
                 .containsExactly("a", "", "b");

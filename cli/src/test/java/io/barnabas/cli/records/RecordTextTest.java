@@ -25,7 +25,7 @@ class RecordTextTest {
     }
 
     @Test
-    void whatIsWrittenAsJsonIsReadAgain() {
+    void jsonOutputCanBeReadAgain() {
         RecordHeaders headers = new RecordHeaders(List.of(
                 new RecordHeader("by", bytes("hand")),
                 new RecordHeader("n", null),
@@ -75,7 +75,7 @@ class RecordTextTest {
     }
 
     @Test
-    void whatIsNoWholeRecordIsRefusedOrPassedOver() {
+    void incompleteRecordsAreRefusedOrSkipped() {
         assertThat(RecordText.read("copy", "{\"scanned\":12}")).isEmpty();
         for (String line : List.of("{\"order\":1}", "{\"value\":\"be\",\"cut\":true}", "hello")) {
             assertThatThrownBy(() -> RecordText.read("copy", line)).isInstanceOf(CommandFailedException.class);

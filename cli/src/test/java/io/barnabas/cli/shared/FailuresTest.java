@@ -48,7 +48,7 @@ class FailuresTest {
     }
 
     @Test
-    void whatAStreamOfFilesMeetsIsSaidAsWell() {
+    void failuresInAStreamOfFilesAreReportedToo() {
         assertThat(Failures.line(new UncheckedIOException(new AccessDeniedException("data"))))
                 .isEqualTo("permission denied for data");
     }

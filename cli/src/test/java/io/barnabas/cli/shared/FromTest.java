@@ -15,7 +15,7 @@ import picocli.CommandLine.TypeConversionException;
 class FromTest {
 
     @Test
-    void whereATimeIsAskedForNothingElseWillDo() {
+    void aTimeOptionAcceptsOnlyTimes() {
         assertThat(new From.TimeConverter().convert("1970-01-02")).isEqualTo(new From.Time(86_400_000));
         assertThat(new From.TimeConverter().convert("1767225600")).isEqualTo(new From.Time(1_767_225_600_000L));
         for (String other : new String[] {"end", "5", "-10m", "soon"}) {

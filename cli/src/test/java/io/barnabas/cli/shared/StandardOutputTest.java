@@ -31,7 +31,7 @@ class StandardOutputTest {
     }
 
     @Test
-    void whatDoesNotArriveFailsWhereItIsPrinted() {
+    void outputThatCannotBeWrittenFailsWhereItIsPrinted() {
         StandardOutput out = to(new Full(), Target.FILE);
         out.print("not flushed yet");
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What commands, pages and metrics show of a store in a directory, which is set up, paused, moved away and put back. */
+/** The output of commands, pages and metrics for a store in a directory, which is set up, paused, moved away and put back. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("cluster")

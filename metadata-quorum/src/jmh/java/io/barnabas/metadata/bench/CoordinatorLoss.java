@@ -4,7 +4,7 @@ import io.barnabas.metadata.rules.group.GroupResponse;
 import java.util.stream.Stream;
 
 /**
- * How long a group cannot commit after the node that coordinates it was stopped: one that leads the metadata quorum, and
+ * Measures how long a group cannot commit after the node that coordinates it was stopped: one that leads the metadata quorum, and
  * one that does not. Argument: rounds of each.
  */
 public final class CoordinatorLoss {

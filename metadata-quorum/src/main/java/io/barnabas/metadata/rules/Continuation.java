@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * How a partition continues after a recovery of the quorum, given the replicas that the survivors really hold.
+ * The way in which a partition continues after a recovery of the quorum, given the replicas that the survivors really hold.
  *
  * @param chosen the replica with the most records, which the metadata need not know
  * @param holders the nodes that hold the replica that the metadata lists for them, and may keep it

@@ -90,7 +90,7 @@ class ShardTest {
             new ShardBudget(new StateBudget(1L << 30, moment::image)));
 
     @Test
-    void whatIsAskedWhileItIsReadWaits() {
+    void requestsWaitWhileTheStateIsLoaded() {
         CompletableFuture<GroupResponse> early = ask(commit(0, 5));
         assertThat(early).isNotDone();
         assertThat(shard.hasUnsent()).isFalse();
@@ -206,7 +206,7 @@ class ShardTest {
     }
 
     @Test
-    void whoLosesItStopsTellingPartitions() {
+    void aCoordinatorThatLosesItsShardStopsWritingMarkers() {
         load();
         ask(new TransactionRequest.Begin("t", 1_000, Optional.empty()));
         Producer first = new Producer(5, (short) 0);

@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What reassignments do to the image. */
+/** The effects of reassignments on the image. */
 class ReassignmentRulesTest {
 
     private static final UUID TOPIC = new UUID(7, 7);
@@ -232,7 +232,7 @@ class ReassignmentRulesTest {
     }
 
     @Test
-    void whatCannotBeIsRefused() {
+    void invalidRequestsAreRefused() {
         assertThat(reassign()).contains(Refusal.INVALID_REPLICA_ASSIGNMENT);
         assertThat(reassign(1, 1)).contains(Refusal.INVALID_REPLICA_ASSIGNMENT);
         assertThat(reassign(1, 2, 9)).contains(Refusal.INVALID_REPLICA_ASSIGNMENT);

@@ -50,7 +50,7 @@ class AtomicFileOutputStreamTest {
     }
 
     @Test
-    void whatIsClosedReplacesTheFile() throws IOException {
+    void closingReplacesTheFile() throws IOException {
         try (OutputStream out = new AtomicFileOutputStream(file)) {
             out.write("term=".getBytes(StandardCharsets.UTF_8));
             out.write('8');
@@ -88,7 +88,7 @@ class AtomicFileOutputStreamTest {
     }
 
     @Test
-    void whatIsAbortedLeavesTheFileAsItWas() throws IOException {
+    void abortingLeavesTheFileUnchanged() throws IOException {
         AtomicFileOutputStream out = new AtomicFileOutputStream(file);
         out.write(1);
         out.abort();

@@ -46,7 +46,7 @@ class AwaitForSignalTest {
     }
 
     @Test
-    void whoWaitsIsWoken() {
+    void aWaitingThreadIsWoken() {
         AwaitForSignal signal = new AwaitForSignal("test");
         CompletableFuture<Boolean> waiting =
                 waiting(signal, Duration.ofMinutes(1).toMillis());
@@ -58,7 +58,7 @@ class AwaitForSignalTest {
 
     /** As an updater does: looks, and waits if there is nothing. One signal that gets lost, and it waits a minute. */
     @Test
-    void whoLooksBeforeItWaitsMissesNothing() throws Exception {
+    void aSignalBeforeTheWaitIsNotMissed() throws Exception {
         AwaitForSignal signal = new AwaitForSignal("test");
         AtomicLong committed = new AtomicLong();
         AtomicLong applied = new AtomicLong();

@@ -25,7 +25,7 @@ class RefusalLogTest {
     }
 
     @Test
-    void whoGoesOnIsOnlyCounted() {
+    void repeatedRefusalsAreOnlyCounted() {
         log.isNews(KIND, HOST, 0);
         log.isNews(KIND, HOST, 1);
         log.report(RefusalLog.MINUTE_MS);
@@ -35,7 +35,7 @@ class RefusalLogTest {
     }
 
     @Test
-    void whoWasQuietForAMinuteIsNewsAgain() {
+    void aRefusalAfterAQuietMinuteIsLoggedAgain() {
         log.isNews(KIND, HOST, 0);
         assertThat(log.report(RefusalLog.MINUTE_MS)).isEmpty();
 

@@ -29,7 +29,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** What it costs to look at the records of a client's batch, per record, and the CRC beside it. */
+/** The cost per record of checking a client's batch, compared with its CRC. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -48,7 +48,7 @@ public class IntakeBenchmark {
     @Param({"100", "1000"})
     public int valueBytes;
 
-    private final DecompressionBudget unpacking = new DecompressionBudget(new MemoryShare("unpacking records", 4 * CODEC_MEMORY));
+    private final DecompressionBudget decompression = new DecompressionBudget(new MemoryShare("unpacking records", 4 * CODEC_MEMORY));
     private BatchCheck.Valid framed;
 
     @Setup
@@ -69,7 +69,7 @@ public class IntakeBenchmark {
     @Benchmark
     @OperationsPerInvocation(RECORDS)
     public Optional<BatchCheck> walk() throws InterruptedIOException {
-        try (DecompressionBudget.Loan loan = unpacking.borrow(CODEC_MEMORY)) {
+        try (DecompressionBudget.Loan loan = decompression.borrow(CODEC_MEMORY)) {
             return BatchIntake.settle(framed, LogConfig.DEFAULT, NOW, new RecordStream.Limits(Long.MAX_VALUE, loan), RecordInspector.NONE);
         }
     }

@@ -40,13 +40,13 @@ public final class CleanerThread implements AutoCloseable {
     private volatile CleanerStatus status = CleanerStatus.NONE;
 
     /**
-     * @param unpacking memory for decompressing batches
+     * @param decompression memory for decompressing batches
      * @param logs the logs that may be due, asked for before each pass; logs whose topics are not compacted may be among them
      * @param time the cluster's time; nothing is cleaned while it is unknown
      */
     public CleanerThread(
             Supplier<CleanerConfig> config,
-            DecompressionBudget unpacking,
+            DecompressionBudget decompression,
             Supplier<? extends Collection<? extends CleanableLog>> logs,
             TimeOfDay time) {
         this.config = config;
@@ -54,7 +54,7 @@ public final class CleanerThread implements AutoCloseable {
         this.time = time;
         this.cleaner = new LogCleaner(
                 () -> config.get().dedupeBufferBytes(),
-                unpacking,
+                decompression,
                 new IoThrottle(() -> config.get().ioMaxBytesPerSecond(), System::nanoTime, this::rest),
                 this::isStopped);
         this.thread = Thread.ofPlatform().name("log-cleaner").daemon().unstarted(this::run);

@@ -38,7 +38,7 @@ public final class LogCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(LogCleaner.class);
 
     private final LongSupplier keyMapBytes;
-    private final DecompressionBudget unpacking;
+    private final DecompressionBudget decompression;
     private final IoThrottle throttle;
     private final BooleanSupplier stopping;
     /** Names of logs with an unreadable batch for which a warning was logged. */
@@ -46,17 +46,22 @@ public final class LogCleaner {
 
     /**
      * @param keyMapBytes most memory for keys
-     * @param unpacking memory for decompressing batches and for rewriting them
+     * @param decompression memory for decompressing batches and for rewriting them
      * @param stopping cleaning ends soon after this becomes true
      */
-    public LogCleaner(long keyMapBytes, DecompressionBudget unpacking, IoThrottle throttle, BooleanSupplier stopping) {
-        this(() -> keyMapBytes, unpacking, throttle, stopping);
+    public LogCleaner(
+            long keyMapBytes, DecompressionBudget decompression, IoThrottle throttle, BooleanSupplier stopping) {
+        this(() -> keyMapBytes, decompression, throttle, stopping);
     }
 
     /** Creates a cleaner that asks for its memory before each cleaning. */
-    LogCleaner(LongSupplier keyMapBytes, DecompressionBudget unpacking, IoThrottle throttle, BooleanSupplier stopping) {
+    LogCleaner(
+            LongSupplier keyMapBytes,
+            DecompressionBudget decompression,
+            IoThrottle throttle,
+            BooleanSupplier stopping) {
         this.keyMapBytes = keyMapBytes;
-        this.unpacking = unpacking;
+        this.decompression = decompression;
         this.throttle = throttle;
         this.stopping = stopping;
     }
@@ -163,7 +168,7 @@ public final class LogCleaner {
             return -1;
         }
         try {
-            return unpacking.read(batch, header, records -> put(keys, records, from));
+            return decompression.read(batch, header, records -> put(keys, records, from));
         } catch (UnreadableRecordsException e) {
             keys.drop();
             unreadable(log, header, e);
@@ -256,7 +261,7 @@ public final class LogCleaner {
                     lastOffsets,
                     nowMs,
                     log.config().compaction().deleteRetentionMs(),
-                    unpacking,
+                    decompression,
                     (header, e) -> unreadable(log, header, e));
             this.transactions = new TransactionFilter(log, nowMs);
             this.nowMs = nowMs;

@@ -25,7 +25,7 @@ final class SupersededFilter {
     private final LastOffsets lastOffsets;
     private final long nowMs;
     private final long deleteRetentionMs;
-    private final DecompressionBudget unpacking;
+    private final DecompressionBudget decompression;
     private final BiConsumer<BatchHeader, UnreadableRecordsException> unreadable;
 
     /**
@@ -39,14 +39,14 @@ final class SupersededFilter {
             LastOffsets lastOffsets,
             long nowMs,
             long deleteRetentionMs,
-            DecompressionBudget unpacking,
+            DecompressionBudget decompression,
             BiConsumer<BatchHeader, UnreadableRecordsException> unreadable) {
         this.newest = newest;
         this.mappedTo = mappedTo;
         this.lastOffsets = lastOffsets;
         this.nowMs = nowMs;
         this.deleteRetentionMs = deleteRetentionMs;
-        this.unpacking = unpacking;
+        this.decompression = decompression;
         this.unreadable = unreadable;
     }
 
@@ -106,7 +106,7 @@ final class SupersededFilter {
         OptionalLong horizon =
                 header.hasDeleteHorizon() ? OptionalLong.of(header.baseTimestamp()) : OptionalLong.empty();
         try {
-            return unpacking.read(
+            return decompression.read(
                     batch, header, records -> KeptRecords.choose(header, records, record -> stays(record, horizon)));
         } catch (UnreadableRecordsException e) {
             newest.drop();
@@ -126,8 +126,8 @@ final class SupersededFilter {
     private ByteBuffer copy(ByteBuffer batch, BatchHeader header, KeptRecords kept)
             throws UnreadableRecordsException, InterruptedIOException {
         long memory = RecordStream.memory(batch, header) + KeptRecords.memoryToCopy(header);
-        try (DecompressionBudget.Loan loan = unpacking.borrow(memory)) {
-            long limit = RecordStream.largestUnpacked(header.sizeInBytes());
+        try (DecompressionBudget.Loan loan = decompression.borrow(memory)) {
+            long limit = RecordStream.largestDecompressed(header.sizeInBytes());
             return kept.copy(batch, new RecordStream.Limits(limit, loan), nowMs + deleteRetentionMs);
         }
     }

@@ -25,7 +25,7 @@ public final class KeyFilterBuilder {
     private static final long SEED = 1;
 
     private final int blockBytes;
-    private final DecompressionBudget unpacking;
+    private final DecompressionBudget decompression;
     private final StoredKeyFilter.Builder header;
     private final TermHash hash = new TermHash();
     private long[] items = new long[1024];
@@ -38,9 +38,9 @@ public final class KeyFilterBuilder {
     public record Built(KeyFilter filter, byte[] shards) {}
 
     /** @param blockBytes a block ends with the batch that makes it this large */
-    public KeyFilterBuilder(long fromOffset, int blockBytes, DecompressionBudget unpacking) {
+    public KeyFilterBuilder(long fromOffset, int blockBytes, DecompressionBudget decompression) {
         this.blockBytes = blockBytes;
-        this.unpacking = unpacking;
+        this.decompression = decompression;
         this.header = StoredKeyFilter.newBuilder().setVersion(KeyFilter.VERSION).setFromOffset(fromOffset);
         this.blockStart = fromOffset;
         this.nextOffset = fromOffset;
@@ -65,7 +65,7 @@ public final class KeyFilterBuilder {
 
     private boolean addTerms(BatchHeader batch, ByteBuffer bytes) throws InterruptedIOException {
         try {
-            return unpacking.read(bytes, batch, this::addTerms);
+            return decompression.read(bytes, batch, this::addTerms);
         } catch (UnreadableRecordsException e) {
             return false;
         }

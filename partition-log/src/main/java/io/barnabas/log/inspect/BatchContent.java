@@ -23,13 +23,14 @@ record BatchContent(long maxTimestamp, Optional<String> fault) {
     }
 
     /** Reads all records, one at a time. */
-    static BatchContent of(BatchHeader header, ByteBuffer bytes, DecompressionBudget unpacking, RecordVisitor visitor)
+    static BatchContent of(
+            BatchHeader header, ByteBuffer bytes, DecompressionBudget decompression, RecordVisitor visitor)
             throws InterruptedIOException {
         if (header.recordCount() == 0) {
             return new BatchContent(-1, Optional.empty());
         }
         try {
-            return unpacking.read(bytes, header, records -> read(header, records, visitor));
+            return decompression.read(bytes, header, records -> read(header, records, visitor));
         } catch (UnreadableRecordsException e) {
             return odd(header, e.getMessage());
         }

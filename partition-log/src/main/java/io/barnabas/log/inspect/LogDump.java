@@ -49,7 +49,7 @@ public final class LogDump {
     private final DurableState state;
     private final Options options;
     private final BiConsumer<String, Map<String, @Nullable Object>> items;
-    private final DecompressionBudget unpacking = DecompressionBudget.alone();
+    private final DecompressionBudget decompression = DecompressionBudget.alone();
     /** The base offsets of the undamaged batches in the segments that the journal may have too. */
     private final Set<Long> inSegments = new HashSet<>();
 
@@ -324,7 +324,7 @@ public final class LogDump {
         }
         items.accept("batch", fields);
         if (options.deep() && batch.bytes().isPresent()) {
-            BatchContent.of(header, batch.bytes().get(), unpacking, record -> record(header, record))
+            BatchContent.of(header, batch.bytes().get(), decompression, record -> record(header, record))
                     .fault()
                     .ifPresent(fault -> items.accept(
                             "damaged",

@@ -39,7 +39,7 @@ public final class LogVerifier {
     private final Consumer<Finding> findings;
     private final LongConsumer progress;
     private final SnapshotCheck snapshot;
-    private final DecompressionBudget unpacking = DecompressionBudget.alone();
+    private final DecompressionBudget decompression = DecompressionBudget.alone();
     private Optional<List<SegmentFacts>> closedWith = Optional.empty();
     private @Nullable IndexCheck index;
     private long batches;
@@ -354,7 +354,7 @@ public final class LogVerifier {
         checkOrder(reading, batch);
         long timestamp = header.recordCount() == 0 ? -1 : header.maxTimestamp();
         if (batch.bytes().isPresent()) {
-            BatchContent content = BatchContent.of(header, batch.bytes().get(), unpacking, record -> {});
+            BatchContent content = BatchContent.of(header, batch.bytes().get(), decompression, record -> {});
             timestamp = content.maxTimestamp();
             content.fault().ifPresent(fault -> report(Finding.Severity.WARNING, reading, batch, fault));
         }

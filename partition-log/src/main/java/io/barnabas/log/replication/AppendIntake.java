@@ -22,7 +22,7 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 
 /**
  * Checks the batches that are sent to one partition, in the order in which they came. Most are checked on the calling
- * thread, which is a network thread: uncompressed batches, and small ones that unpack to little. The others go to the {@link
+ * thread, which is a network thread: uncompressed batches, and small ones that decompress to little. The others go to the {@link
  * IntakeThreads} one after the other, and later ones wait behind them: a producer's batches must reach the log in the order
  * of their sequences. They also wait behind a batch whose {@link RecordValidator} has to look something up.
  */
@@ -31,25 +31,25 @@ final class AppendIntake {
     /** The size above which a compressed batch is not checked on the calling thread. */
     private static final int SMALL = 64 << 10;
 
-    /** How many times its size a batch may unpack to on the calling thread, before {@link #CALLER_EXTRA}. */
+    /** How many times its size a batch may decompress to on the calling thread, before {@link #CALLER_EXTRA}. */
     private static final int CALLER_RATIO = 16;
 
     private static final int CALLER_EXTRA = 16 << 10;
 
-    /** The most bytes that an ordinary batch unpacks to, unless it is a large one. */
+    /** The most bytes that an ordinary batch decompresses to, unless it is a large one. */
     private static final long ORDINARY = 16L << 20;
 
     private static final int ORDINARY_RATIO = 8;
 
     private final IntakeThreads threads;
-    private final DecompressionBudget unpacking;
+    private final DecompressionBudget decompression;
     private final LongSupplier clockMs;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private boolean working;
 
-    AppendIntake(IntakeThreads threads, DecompressionBudget unpacking, LongSupplier clockMs) {
+    AppendIntake(IntakeThreads threads, DecompressionBudget decompression, LongSupplier clockMs) {
         this.threads = threads;
-        this.unpacking = unpacking;
+        this.decompression = decompression;
         this.clockMs = clockMs;
     }
 
@@ -130,7 +130,7 @@ final class AppendIntake {
             return Optional.empty();
         }
         try {
-            Optional<DecompressionBudget.Loan> loan = unpacking.tryBorrow(BatchIntake.memory(framed, config));
+            Optional<DecompressionBudget.Loan> loan = decompression.tryBorrow(BatchIntake.memory(framed, config));
             if (loan.isEmpty()) {
                 return Optional.empty();
             }
@@ -146,13 +146,13 @@ final class AppendIntake {
             BatchCheck.Valid framed,
             LogConfig config,
             RecordValidator validator,
-            long unpackedBytes,
+            long decompressedBytes,
             BufferSupplier buffers) {
         return BatchIntake.settle(
                 framed,
                 config,
                 validator.appendTimeMs(clockMs.getAsLong()),
-                new RecordStream.Limits(unpackedBytes, buffers),
+                new RecordStream.Limits(decompressedBytes, buffers),
                 validator);
     }
 
@@ -172,7 +172,7 @@ final class AppendIntake {
     }
 
     /** An attempt to check the first batch that waits. */
-    private record Attempt(Executor on, long unpackedBytes) {}
+    private record Attempt(Executor on, long decompressedBytes) {}
 
     private Attempt begin(Waiting first) {
         int size = first.framed().header().sizeInBytes();
@@ -193,7 +193,7 @@ final class AppendIntake {
         }
         CompletableFuture<CompletableFuture<AppendOutcome>> passed;
         try {
-            Optional<BatchCheck> judged = judge(first, attempt.unpackedBytes());
+            Optional<BatchCheck> judged = judge(first, attempt.decompressedBytes());
             if (judged.isEmpty()) {
                 run(new Attempt(threads.lengthy(), Long.MAX_VALUE));
                 return;
@@ -233,13 +233,13 @@ final class AppendIntake {
         }
     }
 
-    private Optional<BatchCheck> judge(Waiting late, long unpackedBytes) throws InterruptedIOException {
+    private Optional<BatchCheck> judge(Waiting late, long decompressedBytes) throws InterruptedIOException {
         try {
-            unpacking.check(
+            decompression.check(
                     RecordStream.memory(late.framed().bytes(), late.framed().header()));
             try (DecompressionBudget.Loan buffers =
-                    unpacking.borrow(BatchIntake.memory(late.framed(), late.config()))) {
-                return settle(late.framed(), late.config(), late.validator(), unpackedBytes, buffers);
+                    decompression.borrow(BatchIntake.memory(late.framed(), late.config()))) {
+                return settle(late.framed(), late.config(), late.validator(), decompressedBytes, buffers);
             }
         } catch (UnreadableRecordsException e) {
             return Optional.of(unreadable(e));

@@ -28,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a replica does as the leader: it appends clients' batches, streams them to followers, trims, and transfers the
+ * The work of a replica as the leader: it appends clients' batches, streams them to followers, trims, and transfers the
  * leadership. While the replica does not lead, it refuses these. Called on the replica's {@link Lane}, unless a method says
  * otherwise.
  */

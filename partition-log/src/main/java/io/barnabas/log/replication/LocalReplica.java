@@ -238,7 +238,7 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
         }
         preference = spec.peers().stream().map(PartitionSpec.Peer::nodeId).toList();
         inLine(running -> {
-            running.log().configure(SegmentLogConfig.of(spec.config(), environment.unpacking()));
+            running.log().configure(SegmentLogConfig.of(spec.config(), environment.decompression()));
             running.happen(new Event.EpochKnown(spec.epoch()));
             running.happen(new Event.MembersChanged(spec.members(), spec.truncations()));
             running.happen(new Event.MinInsyncReplicasChanged(spec.config().minInsyncReplicas()));

@@ -39,7 +39,7 @@ import java.util.function.Function;
  * @param scrub {@code log.scrub.*}
  * @param files the file system under the partitions' segments
  * @param listener is told of log directories that fail
- * @param unpacking memory for decompressing records, for all purposes
+ * @param decompression memory for decompressing records, for all purposes
  * @param producers the limit of producer state in the heap
  * @param features the formats that the cluster's feature level permits
  * @param time the cluster's time
@@ -60,7 +60,7 @@ public record PartitionHostConfig(
         ScrubConfig scrub,
         SegmentFiles files,
         LogDirectories.Listener listener,
-        MemoryShare unpacking,
+        MemoryShare decompression,
         ProducerMemory producers,
         LogFeatures features,
         TimeOfDay time,

@@ -155,7 +155,7 @@ final class PeerMonitor implements ReplicaNetwork.Receiver, AutoCloseable {
         }
         silentMs.forEach((node, forMs) -> {
             LOG.warn("node {} has stopped sending heartbeats", node);
-            network.forsake(node);
+            network.redial(node);
             lost(node, FailoverCause.NO_HEARTBEATS, forMs);
         });
         failovers.writeDue(System.nanoTime());

@@ -26,7 +26,7 @@ final class ReplicaAppends implements AppendableReplica {
     ReplicaAppends(LocalReplica replica, ReplicaEnvironment environment) {
         this.replica = replica;
         this.environment = environment;
-        this.intake = new AppendIntake(environment.intake(), environment.unpacking(), environment.clockMs());
+        this.intake = new AppendIntake(environment.intake(), environment.decompression(), environment.clockMs());
     }
 
     @Override
@@ -89,7 +89,7 @@ final class ReplicaAppends implements AppendableReplica {
         if (stored.bytes() == sent) {
             return release;
         }
-        Runnable giveBack = environment.unpacking().hold(stored.bytes().remaining());
+        Runnable giveBack = environment.decompression().hold(stored.bytes().remaining());
         return () -> {
             giveBack.run();
             release.run();

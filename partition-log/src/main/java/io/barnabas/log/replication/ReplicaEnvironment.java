@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * @param files the file system under the segments
  * @param directories the log directories
  * @param flushMode {@code log.flush}
- * @param unpacking memory for decompressing batches
+ * @param decompression memory for decompressing batches
  * @param intake threads for batches that take long to check
  * @param disks the writers of the log directories
  * @param readers runs the reads of clients that may wait for the disk
@@ -51,7 +51,7 @@ record ReplicaEnvironment(
         SegmentFiles files,
         LogDirectories directories,
         FlushMode flushMode,
-        DecompressionBudget unpacking,
+        DecompressionBudget decompression,
         IntakeThreads intake,
         DiskWriters disks,
         ReadThreads readers,

@@ -46,7 +46,7 @@ record ReplicaFilters(LocalReplica replica, ReplicaEnvironment environment) {
         } else if (running.space().volume().stage().isFull()) {
             return false;
         }
-        long written = filters.buildNext(replica.highWatermark(), LogFilters.BLOCK_BYTES, environment.unpacking());
+        long written = filters.buildNext(replica.highWatermark(), LogFilters.BLOCK_BYTES, environment.decompression());
         running.space().volume().take(written);
         return written > 0;
     }

@@ -102,13 +102,13 @@ public final class ReplicaHost implements PartitionHost {
                 replicas,
                 disks::areResponsive,
                 failovers);
-        DecompressionBudget unpacking = new DecompressionBudget(config.unpacking());
+        DecompressionBudget decompression = new DecompressionBudget(config.decompression());
         this.environment = new ReplicaEnvironment(
                 config.nodeId(),
                 config.files(),
                 directories,
                 config.flushMode(),
-                unpacking,
+                decompression,
                 IntakeThreads.start(),
                 disks,
                 new ReadThreads(),
@@ -132,7 +132,7 @@ public final class ReplicaHost implements PartitionHost {
                         this::remoteWorklist,
                         directories::status,
                         () -> dynamic.cleaner(),
-                        unpacking,
+                        decompression,
                         config.retentionCheckMs(),
                         config.time()),
                 config.features().keyFilters(),
@@ -149,7 +149,7 @@ public final class ReplicaHost implements PartitionHost {
                         () -> dynamic.cleaner(),
                         config.scrub(),
                         config.indexConfig().rebuildBytesPerSecond()),
-                unpacking,
+                decompression,
                 config.time());
         this.space =
                 new SpaceMonitor(directories, replicas, neighbours, () -> dynamic.diskReserveBytes(), this::relieve);

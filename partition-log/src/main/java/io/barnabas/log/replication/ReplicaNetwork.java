@@ -25,7 +25,7 @@ public interface ReplicaNetwork extends Closeable {
     void beat(int node, ByteBuffer heartbeat);
 
     /** Connects anew to a node that is silent though its connections seem to be open. */
-    void forsake(int node);
+    void redial(int node);
 
     /**
      * An event loop with its own connections to each node. A task that is added while the loop reads its sockets runs when it

@@ -219,7 +219,7 @@ final class ReplicaOpener {
                         environment.disks().of(id),
                         environment.clockMs(),
                         environment.metrics()),
-                SegmentLogConfig.of(replica.config(), environment.unpacking()),
+                SegmentLogConfig.of(replica.config(), environment.decompression()),
                 environment.disks().replayOf(id),
                 new LogOwner(replica, forUpkeep.flag(id)));
     }

@@ -67,7 +67,7 @@ public final class BatchIntake {
      *
      * @param framed a batch that {@link BatchRules} have accepted
      * @param limits the limits of this attempt
-     * @return empty when the records unpack to more than {@code limits} allow, but not to more than any batch may
+     * @return empty when the records decompress to more than {@code limits} allow, but not to more than any batch may
      */
     public static Optional<BatchCheck> settle(
             Valid framed, LogConfig config, long nowMs, RecordStream.Limits limits, RecordInspector inspector) {
@@ -79,15 +79,16 @@ public final class BatchIntake {
                             ? "the topic follows another cluster; clients may write to it after 'barnabas follow --finish'"
                             : "the topic does not follow another cluster"));
         }
-        long most = RecordStream.largestUnpacked(header.sizeInBytes());
-        RecordStream.Limits within = new RecordStream.Limits(Math.min(most, limits.unpackedBytes()), limits.buffers());
+        long most = RecordStream.largestDecompressed(header.sizeInBytes());
+        RecordStream.Limits within =
+                new RecordStream.Limits(Math.min(most, limits.decompressedBytes()), limits.buffers());
         try {
             return Optional.of(
                     isToConvert(header, config)
                             ? convert(framed, config, nowMs, within, inspector)
                             : keep(framed, config, nowMs, within, inspector));
         } catch (UnreadableRecordsException e) {
-            return e.isOverLimit() && within.unpackedBytes() < most
+            return e.isOverLimit() && within.decompressedBytes() < most
                     ? Optional.empty()
                     : Optional.of(new Invalid(Reason.INVALID, e.getMessage()));
         }

@@ -4,7 +4,7 @@ package io.barnabas.log.rules;
  * A partition's settings, resolved from topic overrides and node defaults. The names in braces are Kafka's.
  *
  * @param maxMessageBytes largest batch taken, in bytes ({@code max.message.bytes})
- * @param maxRecordBytes largest record that a compressed batch may unpack to ({@code max.decompressed.message.bytes})
+ * @param maxRecordBytes largest record that a compressed batch may decompress to ({@code max.decompressed.message.bytes})
  * @param minInsyncReplicas how many replicas must have a batch before acks=all is answered, when that is more than a
  *     majority ({@code min.insync.replicas})
  * @param segments how the log is divided into segments
@@ -65,7 +65,7 @@ public record LogConfig(
                 holdsDeletions);
     }
 
-    /** Returns these settings with another limit of an unpacked record. */
+    /** Returns these settings with another limit of an decompressed record. */
     public LogConfig withMaxRecordBytes(int bytes) {
         return new LogConfig(
                 maxMessageBytes,

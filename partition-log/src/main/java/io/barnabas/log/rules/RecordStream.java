@@ -75,7 +75,7 @@ public final class RecordStream implements AutoCloseable {
         CompressionType codec = codecOf(header);
         this.header = header;
         this.count = header.recordCount();
-        this.limit = limits.unpackedBytes();
+        this.limit = limits.decompressedBytes();
         this.copy = copy;
         this.buffers = limits.buffers();
         if (codec == CompressionType.NONE && records.hasArray()) {
@@ -95,23 +95,23 @@ public final class RecordStream implements AutoCloseable {
     /**
      * The limits of a reader.
      *
-     * @param unpackedBytes the most that the records may unpack to
+     * @param decompressedBytes the most that the records may decompress to
      * @param buffers provide the memory, as much as {@link #memory} says
      */
-    public record Limits(long unpackedBytes, BufferSupplier buffers) {
+    public record Limits(long decompressedBytes, BufferSupplier buffers) {
 
         /** For batches that a log has accepted, in a command or on a thread that reads one batch at a time. */
         public static final Limits NONE = new Limits(Long.MAX_VALUE, BufferSupplier.NO_CACHING);
     }
 
     /**
-     * The most bytes that any batch may unpack to. As the records are never held, the limit is about time only: it keeps a
+     * The most bytes that any batch may decompress to. As the records are never held, the limit is about time only: it keeps a
      * few kilobytes from occupying a processor for seconds. Constant values, as benchmarks send them, pass: a megabyte of
      * zstd may hold 400 of those.
      *
      * @param packedBytes size of the batch
      */
-    public static long largestUnpacked(int packedBytes) {
+    public static long largestDecompressed(int packedBytes) {
         return Math.max(SMALLEST_LIMIT, (long) USUAL_RATIO * packedBytes);
     }
 
@@ -121,7 +121,7 @@ public final class RecordStream implements AutoCloseable {
      * @throws UnreadableRecordsException when the frames of the compressed data show already that they cannot be read
      */
     public static long memory(ByteBuffer batch, BatchHeader header) throws UnreadableRecordsException {
-        return header.isCompressed() ? CodecMemory.toUnpack(codecOf(header), recordsOf(batch)) : 0;
+        return header.isCompressed() ? CodecMemory.toDecompress(codecOf(header), recordsOf(batch)) : 0;
     }
 
     /**
@@ -161,7 +161,7 @@ public final class RecordStream implements AutoCloseable {
             return new ByteBufferInputStream(records);
         }
         // Some libraries allocate as much as the data announces: a wrong size is found here, before that.
-        CodecMemory.toUnpack(codec, records);
+        CodecMemory.toDecompress(codec, records);
         try {
             return Compression.of(codec).build().wrapForInput(records, BatchHeader.MAGIC, buffers);
         } catch (RuntimeException e) {
@@ -171,7 +171,7 @@ public final class RecordStream implements AutoCloseable {
                                 + " complete, or that files in java.io.tmpdir can be written and executed: " + cause,
                         cause);
             }
-            throw notUnpacked(e);
+            throw notDecompressed(e);
         }
     }
 
@@ -473,7 +473,7 @@ public final class RecordStream implements AutoCloseable {
         try {
             read = input.read(window, 0, CHUNK);
         } catch (IOException | RuntimeException e) {
-            throw notUnpacked(e);
+            throw notDecompressed(e);
         }
         if (read <= 0) {
             return false;
@@ -501,7 +501,7 @@ public final class RecordStream implements AutoCloseable {
     }
 
     /** Wraps any exception: codecs throw various ones for damaged data. */
-    private static UnreadableRecordsException notUnpacked(Exception e) {
+    private static UnreadableRecordsException notDecompressed(Exception e) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
         return UnreadableRecordsException.broken("the records cannot be decompressed: " + cause);
     }

@@ -34,8 +34,8 @@ public record BatchRegion(Path path, FileChannel channel, long position, int siz
      *
      * @throws CorruptLogException when a batch is damaged
      */
-    public void scan(DecompressionBudget unpacking, Visitor visitor) throws IOException {
-        RecordTimes times = new RecordTimes(unpacking);
+    public void scan(DecompressionBudget decompression, Visitor visitor) throws IOException {
+        RecordTimes times = new RecordTimes(decompression);
         InputStream in = new BufferedInputStream(open(), PIECE);
         byte[] bytes = new byte[BatchHeader.SIZE];
         long nextOffset = 0;

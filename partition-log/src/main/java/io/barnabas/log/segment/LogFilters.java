@@ -137,7 +137,7 @@ public final class LogFilters {
      * @param committedOffset batches that reach above get no filter yet
      * @return the number of bytes written; 0 when no filter was due
      */
-    public long buildNext(long committedOffset, int blockBytes, DecompressionBudget unpacking) throws IOException {
+    public long buildNext(long committedOffset, int blockBytes, DecompressionBudget decompression) throws IOException {
         List<Segment> all = segments.all();
         for (int i = all.size() - 1; i >= 0; i--) {
             Segment segment = all.get(i);
@@ -147,7 +147,7 @@ public final class LogFilters {
             long leastBytes = isFinal ? 1 : (long) TAIL_BLOCKS * blockBytes;
             long filteredBytes = known == null ? 0 : tableOf(segment, known).segmentBytes();
             if (extent.size() - filteredBytes >= leastBytes) {
-                long written = build(segment, committedOffset, leastBytes, blockBytes, unpacking);
+                long written = build(segment, committedOffset, leastBytes, blockBytes, decompression);
                 if (written > 0) {
                     return written;
                 }
@@ -157,7 +157,7 @@ public final class LogFilters {
     }
 
     private long build(
-            Segment segment, long committedOffset, long leastBytes, int blockBytes, DecompressionBudget unpacking)
+            Segment segment, long committedOffset, long leastBytes, int blockBytes, DecompressionBudget decompression)
             throws IOException {
         Optional<State> state = stateOf(segment);
         if (state.isEmpty()) {
@@ -169,7 +169,7 @@ public final class LogFilters {
             if (bytesBetween(table.toOffset(), upperOffset) < leastBytes) {
                 return 0;
             }
-            KeyFilterBuilder builder = new KeyFilterBuilder(table.toOffset(), blockBytes, unpacking);
+            KeyFilterBuilder builder = new KeyFilterBuilder(table.toOffset(), blockBytes, decompression);
             BatchReader reader = new BatchReader(log, blockBytes);
             reader.seek(table.toOffset());
             BatchHeader last = null;

@@ -18,10 +18,10 @@ final class RecordTimes {
 
     private static final Logger LOG = LoggerFactory.getLogger(RecordTimes.class);
 
-    private final DecompressionBudget unpacking;
+    private final DecompressionBudget decompression;
 
-    RecordTimes(DecompressionBudget unpacking) {
-        this.unpacking = unpacking;
+    RecordTimes(DecompressionBudget decompression) {
+        this.decompression = decompression;
     }
 
     /**
@@ -32,7 +32,7 @@ final class RecordTimes {
             throws InterruptedIOException {
         BatchHeader header = BatchHeader.parse(batch, batch.position());
         try {
-            return unpacking.read(batch, header, records -> {
+            return decompression.read(batch, header, records -> {
                 while (records.next() && records.offset() < upperOffset) {
                     if (records.offset() >= fromOffset && records.timestamp() >= timestampMs) {
                         return found(header, records.offset(), records.timestamp());
@@ -50,7 +50,7 @@ final class RecordTimes {
     TimestampOffset largest(ByteBuffer batch, long fromOffset) throws InterruptedIOException {
         BatchHeader header = BatchHeader.parse(batch, batch.position());
         try {
-            return unpacking.read(batch, header, records -> largest(header, records, fromOffset));
+            return decompression.read(batch, header, records -> largest(header, records, fromOffset));
         } catch (UnreadableRecordsException e) {
             return answerOfHeader(header, fromOffset, e);
         }

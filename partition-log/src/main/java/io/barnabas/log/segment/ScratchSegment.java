@@ -28,9 +28,9 @@ public final class ScratchSegment implements Closeable {
     private long[] offsets = {};
     private int[] positions = {};
 
-    public ScratchSegment(Path directory, DecompressionBudget unpacking) throws IOException {
+    public ScratchSegment(Path directory, DecompressionBudget decompression) throws IOException {
         this.file = new SegmentFile(SegmentFiles.direct(), directory.resolve(UUID.randomUUID() + ".tmp"));
-        this.times = new RecordTimes(unpacking);
+        this.times = new RecordTimes(decompression);
         file.delete();
     }
 

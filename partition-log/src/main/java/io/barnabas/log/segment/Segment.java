@@ -60,7 +60,7 @@ final class Segment {
         this.file = file;
         this.index = index;
         this.entries = new SegmentIndex(index, baseOffset, config.indexIntervalBytes());
-        this.times = new RecordTimes(config.unpacking());
+        this.times = new RecordTimes(config.decompression());
         this.extent = extent;
         this.fileSize = extent.size();
         this.syncedSize = extent.size();

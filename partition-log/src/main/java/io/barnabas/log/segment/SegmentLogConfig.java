@@ -11,10 +11,10 @@ import io.barnabas.log.rules.LogConfig;
  *     span} more
  * @param retentionMs the age at which records are deleted, -1 for never
  * @param indexIntervalBytes bytes of log between two index entries
- * @param unpacking memory for decompressing batches whose headers lack a reliable timestamp
+ * @param decompression memory for decompressing batches whose headers lack a reliable timestamp
  */
 public record SegmentLogConfig(
-        int segmentBytes, long segmentMs, long retentionMs, int indexIntervalBytes, DecompressionBudget unpacking) {
+        int segmentBytes, long segmentMs, long retentionMs, int indexIntervalBytes, DecompressionBudget decompression) {
 
     public SegmentLogConfig {
         if (segmentBytes <= 0 || segmentMs <= 0 || indexIntervalBytes < 0) {
@@ -23,8 +23,9 @@ public record SegmentLogConfig(
     }
 
     /** Creates the settings of a log whose records do not expire. */
-    public SegmentLogConfig(int segmentBytes, long segmentMs, int indexIntervalBytes, DecompressionBudget unpacking) {
-        this(segmentBytes, segmentMs, -1, indexIntervalBytes, unpacking);
+    public SegmentLogConfig(
+            int segmentBytes, long segmentMs, int indexIntervalBytes, DecompressionBudget decompression) {
+        this(segmentBytes, segmentMs, -1, indexIntervalBytes, decompression);
     }
 
     /**
@@ -42,7 +43,7 @@ public record SegmentLogConfig(
     }
 
     /** Returns the part of a partition's settings that concerns its segments, with the memory that its node provides. */
-    public static SegmentLogConfig of(LogConfig config, DecompressionBudget unpacking) {
+    public static SegmentLogConfig of(LogConfig config, DecompressionBudget decompression) {
         LogConfig.Segments segments = config.segments();
         // A record can only be compacted once its segment is closed (KIP-354).
         long ms = config.compaction().enabled()
@@ -53,6 +54,6 @@ public record SegmentLogConfig(
                 ms,
                 config.retention().enabled() ? config.retention().ms() : -1,
                 segments.indexIntervalBytes(),
-                unpacking);
+                decompression);
     }
 }

@@ -36,7 +36,7 @@ final class SegmentUploader {
             throws IOException {
         RemoteIndex.Builder builder = new RemoteIndex.Builder(aborted);
         try (UploadFilters filters = new UploadFilters(node, baseOffset, hasKeyFilters.getAsBoolean())) {
-            batches.scan(node.unpacking(), (header, batch, maxTimestamp) -> {
+            batches.scan(node.decompression(), (header, batch, maxTimestamp) -> {
                 builder.add(header, batch, maxTimestamp);
                 filters.add(header, batch);
             });

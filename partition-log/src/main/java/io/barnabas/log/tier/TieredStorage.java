@@ -41,7 +41,7 @@ public final class TieredStorage implements AutoCloseable {
     private final Supplier<Optional<RemoteStorageConfig>> config;
     private final Supplier<List<RemoteLog>> logs;
     private final Supplier<List<LogDirectoryStatus>> directories;
-    private final DecompressionBudget unpacking;
+    private final DecompressionBudget decompression;
     private final long retentionCheckMs;
     private final TimeOfDay time;
     private final ExecutorService uploads = pool("remote-upload", UPLOAD_THREADS);
@@ -71,7 +71,7 @@ public final class TieredStorage implements AutoCloseable {
             Supplier<Supplier<List<RemoteLog>>> worklists,
             Supplier<List<LogDirectoryStatus>> directories,
             Supplier<CleanerConfig> cleaning,
-            DecompressionBudget unpacking,
+            DecompressionBudget decompression,
             long retentionCheckMs,
             TimeOfDay time) {
         this.time = time;
@@ -79,12 +79,12 @@ public final class TieredStorage implements AutoCloseable {
         this.logs = worklists.get();
         Supplier<List<RemoteLog>> toClean = worklists.get();
         this.directories = directories;
-        this.unpacking = unpacking;
+        this.decompression = decompression;
         this.retentionCheckMs = retentionCheckMs;
         // A thread of its own: a store that hangs must not hold up the compaction of other topics.
         this.cleaner = new CleanerThread(
                 cleaning,
-                unpacking,
+                decompression,
                 () -> toClean.get().stream()
                         .flatMap(log -> log.cleanable().stream())
                         .toList(),
@@ -168,8 +168,8 @@ public final class TieredStorage implements AutoCloseable {
         return Math.abs(nowMs - sinceMs) >= pauseMs;
     }
 
-    DecompressionBudget unpacking() {
-        return unpacking;
+    DecompressionBudget decompression() {
+        return decompression;
     }
 
     Executor uploads() {
@@ -230,7 +230,7 @@ public final class TieredStorage implements AutoCloseable {
                 emptiest(sampled.isEmpty() ? directories.get() : sampled)
                         .orElseThrow(() -> new IOException("no log directory is online"))
                         .path(),
-                unpacking);
+                decompression);
     }
 
     /** @throws IOException when a {@link #scratch} file of a compaction or an upload must not grow any more */

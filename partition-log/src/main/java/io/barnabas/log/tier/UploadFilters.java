@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class UploadFilters implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(UploadFilters.class);
 
-    /** Keeps the index small whatever the records unpack to; later batches get no filter. */
+    /** Keeps the index small whatever the records decompress to; later batches get no filter. */
     private static final int MAX_FILTERS = 128;
 
     private final TieredStorage node;
@@ -47,7 +47,7 @@ final class UploadFilters implements Closeable {
             return;
         }
         if (builder == null) {
-            builder = new KeyFilterBuilder(nextOffset, RemoteIndex.CHUNK_BYTES, node.unpacking());
+            builder = new KeyFilterBuilder(nextOffset, RemoteIndex.CHUNK_BYTES, node.decompression());
         }
         nextOffset = header.nextOffset();
         try {

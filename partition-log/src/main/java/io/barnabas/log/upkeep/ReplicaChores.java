@@ -73,12 +73,12 @@ public final class ReplicaChores implements AutoCloseable {
 
     /** @param worklists supply the replicas for each kind of work */
     public ReplicaChores(
-            Worklists<? extends KeptReplica> worklists, Pace pace, DecompressionBudget unpacking, TimeOfDay time) {
+            Worklists<? extends KeptReplica> worklists, Pace pace, DecompressionBudget decompression, TimeOfDay time) {
         this.time = time;
         this.worklists = worklists;
         this.pace = pace;
         Supplier<? extends List<? extends KeptReplica>> toClean = worklists.newList();
-        this.cleaner = new CleanerThread(pace.cleaner(), unpacking, () -> cleanable(toClean.get()), time);
+        this.cleaner = new CleanerThread(pace.cleaner(), decompression, () -> cleanable(toClean.get()), time);
         this.indexRebuild = new IndexRebuild(worklists.newList(), pace.indexBytesPerSecond());
         this.scrubber = new Scrubber(worklists.newList(), pace.scrub(), time::nowMs);
         this.filters = new FilterBuilding(worklists.newList());

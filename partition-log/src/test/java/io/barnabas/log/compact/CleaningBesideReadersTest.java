@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What others see of a log while it is cleaned, and when a cleaning fails. */
+/** The visible state of a log while it is cleaned, and when a cleaning fails. */
 class CleaningBesideReadersTest {
 
     private static final LogConfig CONFIG = LogConfig.DEFAULT

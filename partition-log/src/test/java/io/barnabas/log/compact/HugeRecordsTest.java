@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Small batches that unpack to more than there is memory; a client may send them, and they once ended every node. */
+/** Small batches that decompress to more than there is memory; a client may send them, and they once ended every node. */
 class HugeRecordsTest {
 
     private static final LogConfig CONFIG =
@@ -37,12 +37,12 @@ class HugeRecordsTest {
     Path directory;
 
     private final MemoryShare memory = new MemoryShare("unpacking records", 24 << 20);
-    private final DecompressionBudget unpacking = new DecompressionBudget(memory);
+    private final DecompressionBudget decompression = new DecompressionBudget(memory);
     private SegmentLog log;
 
     @BeforeEach
     void open() throws IOException {
-        log = SegmentLog.open(directory, SegmentLogConfig.of(CONFIG, unpacking), IndexSink.NONE, 0);
+        log = SegmentLog.open(directory, SegmentLogConfig.of(CONFIG, decompression), IndexSink.NONE, 0);
     }
 
     @AfterEach
@@ -68,7 +68,7 @@ class HugeRecordsTest {
         OwnedLog owned = new OwnedLog(log, CONFIG, log.logEndOffset(), Map.of());
         return Batches.allocatedBy(() -> {
             try {
-                LogCleaner cleaner = new LogCleaner(1 << 20, unpacking, IoThrottle.NONE, () -> false);
+                LogCleaner cleaner = new LogCleaner(1 << 20, decompression, IoThrottle.NONE, () -> false);
                 assertThat(cleaner.clean(owned, LogCleaner.plan(owned, 5_000), 5_000))
                         .isPresent();
             } catch (IOException e) {

@@ -34,7 +34,7 @@ class SupersededFilterTest {
 
     private static final int KEYS = 12;
 
-    private final DecompressionBudget unpacking = DecompressionBudget.alone();
+    private final DecompressionBudget decompression = DecompressionBudget.alone();
 
     @Test
     @Tag("search")
@@ -93,7 +93,7 @@ class SupersededFilterTest {
                         id -> lastOffsets.getOrDefault(id, -1L),
                         nowMs,
                         1_000,
-                        unpacking,
+                        decompression,
                         (header, e) -> {
                             throw new AssertionError(e);
                         }));

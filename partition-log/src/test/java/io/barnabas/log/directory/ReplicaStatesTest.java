@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What replicas have promised is there, or known to be lost: never an older promise. */
+/** A replica's stored term and vote are current or known to be lost, and never outdated. */
 class ReplicaStatesTest {
 
     private static final UUID REPLICA = UUID.randomUUID();

@@ -50,8 +50,8 @@ class KeyFilterModelTest {
     @TempDir
     Path temp;
 
-    private final DecompressionBudget unpacking = DecompressionBudget.alone();
-    private final LogCleaner cleaner = new LogCleaner(1 << 16, unpacking, IoThrottle.NONE, () -> false);
+    private final DecompressionBudget decompression = DecompressionBudget.alone();
+    private final LogCleaner cleaner = new LogCleaner(1 << 16, decompression, IoThrottle.NONE, () -> false);
     private SplittableRandom random;
     private Path directory;
     private LogConfig config;
@@ -87,7 +87,7 @@ class KeyFilterModelTest {
                 }
                 long committed = random.nextBoolean() ? log.logEndOffset() : anyOffset(1);
                 for (int left = random.nextInt(4); left > 0; left--) {
-                    log.filters().buildNext(committed, BLOCK_BYTES, unpacking);
+                    log.filters().buildNext(committed, BLOCK_BYTES, decompression);
                 }
                 checkNoneIsMissed(TERMS_OF_A_STEP);
                 checkNoFileIsLeftOver();
@@ -100,7 +100,7 @@ class KeyFilterModelTest {
     }
 
     private void open() throws IOException {
-        log = SegmentLog.open(directory, SegmentLogConfig.of(config, unpacking), IndexSink.NONE, 0);
+        log = SegmentLog.open(directory, SegmentLogConfig.of(config, decompression), IndexSink.NONE, 0);
     }
 
     /** Returns an offset in the first of so many parts of the log. */
@@ -222,7 +222,7 @@ class KeyFilterModelTest {
     }
 
     private void buildAll() throws IOException {
-        while (log.filters().buildNext(log.logEndOffset(), BLOCK_BYTES, unpacking) > 0) {}
+        while (log.filters().buildNext(log.logEndOffset(), BLOCK_BYTES, decompression) > 0) {}
     }
 
     private List<OffsetRange> search(SearchTerm term, long from, long to) {

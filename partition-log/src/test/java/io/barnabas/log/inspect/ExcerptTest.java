@@ -24,7 +24,7 @@ class ExcerptTest {
     }
 
     @Test
-    void whatIsLongIsCutOff() {
+    void longTextIsCut() {
         String text = "ü".repeat(5_000);
         // An odd first byte puts the cut into the middle of a character.
         assertThat(excerpt(("a" + text).getBytes(UTF_8)))

@@ -182,7 +182,7 @@ class AppendIntakeTest {
     }
 
     @Test
-    void whatUnpacksToMuchGoesToTheThreadsAndWhatUnpacksToVeryMuchToTheOther() {
+    void largeAndVeryLargeDecompressionsGoToSeparateThreads() {
         CompletableFuture<AppendOutcome> constant = take(AS_SENT, Batches.at(CompressionType.ZSTD, 3_000_000, 1, 2));
         CompletableFuture<AppendOutcome> plain = take(AS_SENT, batch(3));
         assertThat(appended).isEmpty();
@@ -205,7 +205,7 @@ class AppendIntakeTest {
     }
 
     @Test
-    void whatTakesMoreMemoryThanOneBatchGetsIsRefused() {
+    void aBatchThatExceedsItsMemoryLimitIsRefused() {
         AppendIntake small = new AppendIntake(
                 new IntakeThreads(worker::add, lengthy::add),
                 new DecompressionBudget(new MemoryShare("unpacking records", 1 << 20)),

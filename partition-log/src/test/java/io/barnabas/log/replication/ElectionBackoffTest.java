@@ -26,7 +26,7 @@ class ElectionBackoffTest {
 
     /** Else a lead that was handed over goes back to who has just given it away. */
     @Test
-    void whoHasVotedLetsTheOtherOneWin() {
+    void aReplicaThatHasVotedLetsTheCandidateWin() {
         first.voted();
         assertThat(isDue(1)).isFalse();
         assertThat(isDue(TIMEOUT / 2)).isFalse();

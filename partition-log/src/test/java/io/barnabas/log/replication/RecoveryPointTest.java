@@ -66,7 +66,7 @@ class RecoveryPointTest {
     }
 
     @Test
-    void whatWasNotWrittenIsWrittenAgain() {
+    void aFailedWriteIsRepeated() {
         CompletableFuture<Void> first = point.reached(0, 0, 5);
         writes.getFirst().done().completeExceptionally(new IOException("full"));
         assertThat(first).isCompletedExceptionally();

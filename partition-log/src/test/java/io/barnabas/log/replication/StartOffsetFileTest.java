@@ -56,7 +56,7 @@ class StartOffsetFileTest {
     }
 
     @Test
-    void whatAStartFindsAfterAKillOutlivesAPowerLoss() throws IOException {
+    void dataFoundAfterAKillSurvivesAPowerLoss() throws IOException {
         Path log = Path.of("/disk/log");
         for (int seed = 0; seed < 100; seed++) {
             SplittableRandom random = new SplittableRandom(seed);

@@ -226,16 +226,16 @@ class BatchIntakeTest {
     }
 
     @Test
-    void aBatchThatUnpacksToFarTooMuchIsRefused() throws Exception {
+    void aBatchThatDecompressesToFarTooMuchIsRefused() throws Exception {
         ByteBuffer bomb = Batches.ofZeros(CompressionType.ZSTD, "key", 1_100_000_000);
         Invalid invalid = invalid(BatchIntake.take(bomb, AS_SENT, NOW));
         assertThat(invalid.reason()).isEqualTo(Reason.INVALID);
-        assertThat(invalid.message()).contains(Long.toString(RecordStream.largestUnpacked(bomb.remaining())));
+        assertThat(invalid.message()).contains(Long.toString(RecordStream.largestDecompressed(bomb.remaining())));
     }
 
     @ParameterizedTest
     @EnumSource(CompressionType.class)
-    void aRecordMayUnpackToSoMuchOnly(CompressionType codec) throws Exception {
+    void aRecordMayDecompressToSoMuchOnly(CompressionType codec) throws Exception {
         ByteBuffer batch = Batches.at(codec, 100, NOW, NOW);
         int length = 0;
         try (RecordStream records = RecordStream.open(

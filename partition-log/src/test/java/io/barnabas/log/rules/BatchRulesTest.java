@@ -92,7 +92,7 @@ class BatchRulesTest {
     }
 
     @Test
-    void whatOnlyServersWriteIsRefused() {
+    void batchesThatOnlyServersWriteAreRefused() {
         assertReason(attributes(0x20), Reason.INVALID);
         assertReason(attributes(0x08), Reason.INVALID);
         assertReason(attributes(0x40), Reason.INVALID);

@@ -219,7 +219,7 @@ class ProducerLedgerTest {
     }
 
     @Test
-    void whatIsOpenIsNotStable() {
+    void anOpenTransactionIsNotStable() {
         ledger.record(transactional(1, 0, 0, 10));
         ledger.record(transactional(2, 0, 0, 11));
         assertThat(ledger.stableOffset(5)).isEqualTo(5);

@@ -131,7 +131,7 @@ class CleanShutdownTest {
     }
 
     @Test
-    void whatACrashedProcessLeftInThePageCacheIsSyncedBeforeItCounts() throws IOException {
+    void dataThatACrashLeftInThePageCacheIsSyncedBeforeItCounts() throws IOException {
         SegmentLog crashed = open(0);
         append(crashed, 10);
         crashed.close();

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 
-/** What the tests of the log share: batches with offsets, and slices read back whole. */
+/** Helpers for the tests of the log: batches with offsets, and slices read back whole. */
 final class Fixture {
 
     static final SegmentLogConfig CONFIG = new SegmentLogConfig(2_000, 3_600_000, 300, DecompressionBudget.alone());

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** What can happen to the files of an index while no process has it. */
+/** Faults in the files of an index while no process has it open. */
 final class IndexFiles {
 
     private IndexFiles() {}

@@ -168,7 +168,7 @@ class SegmentRecoveryTest {
     }
 
     @Test
-    void whatFollowsADamagedSegmentGoesToo() throws IOException {
+    void segmentsAfterADamagedOneAreRemovedToo() throws IOException {
         Path rolled = directory.resolve("rolled");
         List<Stored> batches = writeRolled(rolled);
         List<Path> files = filesOf(rolled);

@@ -108,7 +108,7 @@ class SegmentScrubTest {
     }
 
     @Test
-    void whatLiesAboveTheHighWatermarkIsLeftAlone() throws Exception {
+    void recordsAboveTheHighWatermarkAreLeftAlone() throws Exception {
         long base = log.facts().get(1).baseOffset();
         flip(base, 100);
 

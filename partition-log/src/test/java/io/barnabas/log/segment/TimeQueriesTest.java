@@ -143,7 +143,7 @@ class TimeQueriesTest {
     }
 
     @Test
-    void aBatchThatCannotBeUnpackedAnswersByItsHeader() throws IOException {
+    void aBatchThatCannotBeDecompressedAnswersByItsHeader() throws IOException {
         try (SegmentLog log = open(IndexSink.NONE)) {
             append(log, Batches.at(CompressionType.NONE, 5, 10));
             for (CompressionType codec : CompressionType.values()) {

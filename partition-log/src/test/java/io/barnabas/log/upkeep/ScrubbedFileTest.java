@@ -25,7 +25,7 @@ class ScrubbedFileTest {
     }
 
     @Test
-    void whatIsTornOrDamagedCountsAsNever() throws Exception {
+    void aTornOrDamagedFileCountsAsMissing() throws Exception {
         ScrubbedFile.write(files, directory, 1_234_567);
         Path file = directory.resolve("scrubbed-at");
         byte[] content = Files.readAllBytes(file);

@@ -44,9 +44,9 @@ public record RandomPlan(
         requireOneOf("codec", codec, CODECS);
         requireOneOf("balance", balanceMode, balanceModes(features));
         requireWithin("max-value-bytes", maxValueBytes, 0, MAX_VALUE_BYTES);
-        Optional<String> flaw = flaw(features, topics, steps);
-        if (flaw.isPresent()) {
-            throw new IllegalArgumentException(flaw.get());
+        Optional<String> validationError = validationError(features, topics, steps);
+        if (validationError.isPresent()) {
+            throw new IllegalArgumentException(validationError.get());
         }
     }
 
@@ -68,7 +68,8 @@ public record RandomPlan(
     }
 
     /** Returns the reason why a plan would not do what it says. */
-    private static Optional<String> flaw(Set<Feature> features, List<PlanTopic> topics, List<PlanStep> steps) {
+    private static Optional<String> validationError(
+            Set<Feature> features, List<PlanTopic> topics, List<PlanStep> steps) {
         if (topics.isEmpty()) {
             return Optional.of("the plan has no topic");
         }
@@ -131,7 +132,7 @@ public record RandomPlan(
 
     /** Returns this plan with other steps, if that is valid. */
     Optional<RandomPlan> with(List<PlanStep> others) {
-        return flaw(features, topics, others).isPresent()
+        return validationError(features, topics, others).isPresent()
                 ? Optional.empty()
                 : Optional.of(new RandomPlan(seed, codec, maxValueBytes, balanceMode, features, topics, others));
     }

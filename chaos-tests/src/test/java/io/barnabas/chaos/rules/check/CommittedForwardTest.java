@@ -38,7 +38,7 @@ class CommittedForwardTest {
     }
 
     @Test
-    void whatWasCommittedIsRead() {
+    void committedRecordsAreRead() {
         reads(-1);
         commits(10);
         reads(10);

@@ -54,7 +54,7 @@ class HighWatermarkForwardTest {
     }
 
     @Test
-    void whatWasUnderWayMayBeStoredBelowIt() {
+    void aSendInFlightMayBeStoredBelowIt() {
         long send = script.begin(1, script.send(11, Call.Send.NO_KEY, Call.Acks.ALL));
         script.polled(2, Call.Reading.SOUGHT, 0, 0, 5, 0).ok(send, new Answer.Sent(4));
         forward().passed();

@@ -13,7 +13,7 @@ class LeaderAcksKeptTest {
     }
 
     @Test
-    void whatIsThereIsKept() {
+    void existingDataIsKept() {
         script.leaderAcked(11, 0).lastRead(0, 11);
         kept().passed();
     }
@@ -44,7 +44,7 @@ class LeaderAcksKeptTest {
     }
 
     @Test
-    void whatWasReadIsNeverLost() {
+    void aRecordThatWasReadIsNeverLost() {
         script.leaderAcked(11, 0).read(2, 0, 0, 11).fault(1).healed(1).lastRead();
         kept().brokenOnce("lost value 11", "which was read");
     }

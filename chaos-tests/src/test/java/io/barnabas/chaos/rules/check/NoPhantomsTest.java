@@ -17,7 +17,7 @@ class NoPhantomsTest {
     }
 
     @Test
-    void whatWasSentMayBeReadWhateverBecameOfTheSend() {
+    void aSentRecordMayBeReadWhateverTheOutcomeOfItsSend() {
         long open = script.begin(1, script.send(13, Call.Send.NO_KEY, Call.Acks.ALL));
         script.acked(11, 0).timedOut(12).read(2, 0, 0, 11, 1, 12, 2, 13);
         script.end(open, new Result.Unknown("TIMEOUT"));

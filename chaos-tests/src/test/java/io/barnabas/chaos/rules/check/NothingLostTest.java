@@ -15,7 +15,7 @@ class NothingLostTest {
     }
 
     @Test
-    void whatIsThereAtTheEndIsNotLost() {
+    void aRecordInTheFinalReadIsNotLost() {
         script.acked(11, 0).timedOut(12).failed(13).acked(14, 1).lastRead(0, 11, 1, 14);
         lost().passed();
     }

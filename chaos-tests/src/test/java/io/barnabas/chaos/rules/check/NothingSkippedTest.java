@@ -78,7 +78,7 @@ class NothingSkippedTest {
     }
 
     @Test
-    void whatALeaderAloneAcknowledgedMayBeGone() {
+    void aRecordAcknowledgedOnlyByTheLeaderMayBeLost() {
         script.fault(1).leaderAcked(11, 0).healed(1).acked(12, 1).read(2, 0, 1, 12);
         skipped().passed();
     }

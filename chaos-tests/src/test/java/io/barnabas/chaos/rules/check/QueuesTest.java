@@ -109,7 +109,7 @@ class QueuesTest {
     }
 
     @Test
-    void whoAskedBeforeItWasDoneMayBeAnsweredLate() {
+    void aRequestSentBeforeCompletionMayBeAnsweredLate() {
         script.acked(70, 0);
         long late = asks(3);
         takes(2, 2, 0, 70);

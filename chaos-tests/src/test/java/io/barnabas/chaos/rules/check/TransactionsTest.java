@@ -176,7 +176,7 @@ class TransactionsTest {
     }
 
     @Test
-    void whatKeepsItsPromisesPasses() {
+    void aCorrectHistoryPasses() {
         search((run, random, position) -> {
             run.readFinally(run.shown(), 0);
             run.askForPosition(position);
@@ -241,7 +241,7 @@ class TransactionsTest {
     }
 
     @Test
-    void whatWasReadIsAnsweredTwice() {
+    void aRepeatedReadIsAnsweredTwice() {
         search((run, random, position) -> {
             run.transact(End.COMMITTED, random, new Consumed(GROUP, SOURCE, position - 1, position + 1));
             run.readFinally(run.shown(), 0);

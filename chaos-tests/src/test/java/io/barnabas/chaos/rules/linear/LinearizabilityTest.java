@@ -47,7 +47,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void whatOverlapsTakesEffectInAnyOrder() {
+    void overlappingOperationsTakeEffectInAnyOrder() {
         Operation one = begin(write(1));
         Operation two = begin(write(2));
         end(two);

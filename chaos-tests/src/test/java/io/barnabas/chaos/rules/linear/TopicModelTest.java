@@ -49,7 +49,7 @@ class TopicModelTest {
     }
 
     @Test
-    void whatIsUnknownChangesWhatItCan() {
+    void anOperationWithAnUnknownOutcomeMayTakeEffect() {
         assertThat(step(TopicState.ABSENT, create, TIMEOUT)).isEqualTo(THREE);
         assertThat(step(configured, create, TIMEOUT)).isEqualTo(configured);
         assertThat(step(TopicState.ABSENT, set, TIMEOUT)).isEqualTo(TopicState.ABSENT);

@@ -122,7 +122,7 @@ class ScheduleTest {
     }
 
     @Test
-    void whatIsNotPossibleOrHasNoTimeIsLeftOutAndSaidSo() {
+    void impossibleOrLateFaultsAreSkippedAndReported() {
         Powers loopback = new Powers(3, Set.of());
         Plan plan = Schedule.of(Scenarios.all(), loopback, Duration.ofMinutes(2), Seeds.draw());
 

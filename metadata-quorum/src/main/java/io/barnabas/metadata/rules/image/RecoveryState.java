@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the metadata knows about the last recovery of the quorum. It is stored as the settings of {@link #RESOURCE}, which
+ * The metadata's record of the last recovery of the quorum. It is stored as the settings of {@link #RESOURCE}, which
  * clients can neither see nor change.
  */
 public record RecoveryState(Map<String, String> values) {

@@ -210,7 +210,7 @@ class ClassicGroupTest extends ClassicGroupFixture {
         }
 
         @Test
-        void whoDoesNotJoinAgainWithinTheRebalanceTimeoutIsOut() {
+        void aMemberThatDoesNotRejoinWithinTheRebalanceTimeoutIsRemoved() {
             ClassicClient leader = client();
             ClassicClient follower = client();
             stabilize(leader, follower);
@@ -353,7 +353,7 @@ class ClassicGroupTest extends ClassicGroupFixture {
         }
 
         @Test
-        void whoDoesNotAskForTheAssignmentIsOut() {
+        void aMemberThatDoesNotSyncIsRemoved() {
             ClassicClient leader = client();
             ClassicClient mute = client();
             long first = leader.join();

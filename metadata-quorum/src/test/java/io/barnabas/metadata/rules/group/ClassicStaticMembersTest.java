@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** What outlasts a member's process or a coordinator: static members, the size of a group, failover. */
+/** The state that outlasts a member's process or a coordinator: static members, the size of a group, failover. */
 class ClassicStaticMembersTest extends ClassicGroupFixture {
 
     @Nested
@@ -161,7 +161,7 @@ class ClassicStaticMembersTest extends ClassicGroupFixture {
         }
 
         @Test
-        void whoComesTooLateToARebalanceIsTurnedAway() {
+        void aMemberThatIsTooLateForARebalanceIsRefused() {
             shard.settings(settings(INITIAL_MS, 1));
             ClassicClient first = client();
             ClassicClient second = client();

@@ -101,7 +101,7 @@ class ConsumerGroupTest {
     }
 
     @Test
-    void whatAMemberHasNotTakenYetIsNotGivenUp() {
+    void partitionsThatAMemberHasNotTakenYetAreNotRevoked() {
         UUID topic = rig.topic("t", 2);
         rig.beat("a").joining("t").done();
         rig.beat("b").joining("t").done();

@@ -102,7 +102,7 @@ class TransactionMachineTest {
     }
 
     @Test
-    void whatTakesTooLongIsAbortedAndItsProducerShutOut() {
+    void anExpiredTransactionIsAbortedAndItsProducerFenced() {
         Producer producer = begin("t");
         add("t", producer, ONE);
         pass(999);
@@ -251,7 +251,7 @@ class TransactionMachineTest {
     }
 
     @Test
-    void whoWaitsForPartitionsWithoutALeaderIsToldInTheEnd() {
+    void aRequestThatWaitsForLeaderlessPartitionsIsAnsweredInTheEnd() {
         Producer producer = begin("t");
         add("t", producer, ONE);
         Producer next = end("t", producer, true);
@@ -287,7 +287,7 @@ class TransactionMachineTest {
     }
 
     @Test
-    void whatWasDueWhileTheTimeWasUnknownIsDoneOnceItIsKnown() {
+    void workThatWasDueWhileTheTimeWasUnknownIsDoneOnceItIsKnown() {
         begin("idle");
         add("t", begin("t"), ONE);
         reloadAt(nowMs + 50_000_000);

@@ -24,10 +24,10 @@ public interface Peers {
     CompletableFuture<ApiMessage> ask(NodeInfo node, short version, ApiMessage request, Duration timeout);
 
     /**
-     * Sends a request on behalf of a visitor, whose permissions the other node checks; {@code node} may also be this node.
+     * Sends a request on behalf of a user, whose permissions the other node checks; {@code node} may also be this node.
      */
     CompletableFuture<ApiMessage> ask(
-            NodeInfo node, Visitor visitor, short version, ApiMessage request, Duration timeout);
+            NodeInfo node, ForwardedUser user, short version, ApiMessage request, Duration timeout);
 
     /**
      * Sends an admin request to a node, which may be this one. That node does not check permissions, and does not forward it.
@@ -38,10 +38,10 @@ public interface Peers {
         return answerOf(node, api, ask(node, api.carrier().version(), api.request(request), timeout));
     }
 
-    /** Sends an admin request on behalf of a visitor, whose permissions the node checks. */
+    /** Sends an admin request on behalf of a user, whose permissions the node checks. */
     default <Q, A> CompletableFuture<A> ask(
-            NodeInfo node, Visitor visitor, AdminApi<Q, A> api, Q request, Duration timeout) {
-        return answerOf(node, api, ask(node, visitor, api.carrier().version(), api.request(request), timeout));
+            NodeInfo node, ForwardedUser user, AdminApi<Q, A> api, Q request, Duration timeout) {
+        return answerOf(node, api, ask(node, user, api.carrier().version(), api.request(request), timeout));
     }
 
     /** Answers may be large, and are not parsed on the event loop that receives them. */
@@ -73,5 +73,5 @@ public interface Peers {
      *
      * @param principal such as {@code User:anna}
      */
-    record Visitor(String principal, InetAddress address) {}
+    record ForwardedUser(String principal, InetAddress address) {}
 }

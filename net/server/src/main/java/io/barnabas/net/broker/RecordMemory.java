@@ -6,7 +6,7 @@ import io.barnabas.log.MemoryShare;
 /**
  * The memory for the records that a node reads and writes itself, such as dead letters and scheduled records.
  *
- * <p>A thread takes from {@code writing}, {@code reading} and {@code unpacking} in this order, and from each only once at a
+ * <p>A thread takes from {@code writing}, {@code reading} and {@code decompression} in this order, and from each only once at a
  * time, so that no two threads wait for each other. It gives everything back before it waits for a client or for a retry.
  *
  * @param writing records from when they are collected for a batch until the write is answered
@@ -18,7 +18,7 @@ public record RecordMemory(
         MemoryShare writing,
         MemoryShare reading,
         MemoryShare fetching,
-        DecompressionBudget unpacking,
+        DecompressionBudget decompression,
         MemoryShare scheduled) {
 
     private static final double FOR_WRITING = 0.08;
@@ -26,16 +26,16 @@ public record RecordMemory(
     private static final double FOR_SCHEDULED = 0.03;
 
     /** Creates the shares of a heap. */
-    public static RecordMemory of(long heap, DecompressionBudget unpacking) {
+    public static RecordMemory of(long heap, DecompressionBudget decompression) {
         return new RecordMemory(
                 new MemoryShare("writing records", (long) (heap * FOR_WRITING)),
                 new MemoryShare("reading records", (long) (heap * FOR_READING)),
                 new MemoryShare("fetching records", (long) (heap * FOR_READING)),
-                unpacking,
+                decompression,
                 new MemoryShare("scheduled records", (long) (heap * FOR_SCHEDULED)));
     }
 
-    /** The bytes of all shares except {@code unpacking}, which is shared with the logs. */
+    /** The bytes of all shares except {@code decompression}, which is shared with the logs. */
     public long size() {
         return writing.size() + reading.size() + fetching.size() + scheduled.size();
     }

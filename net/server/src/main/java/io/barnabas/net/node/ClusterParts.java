@@ -152,7 +152,7 @@ final class ClusterParts {
                         FileNeeds.openSegments(),
                         NodeKeys.LOG_FOLLOWER_EVICT.in(config.broker().explicit())),
                 this::directoryFailed,
-                context.memory().unpacking(),
+                context.memory().decompression(),
                 context.memory().producers(),
                 directories.metadata().logFeatures(),
                 context.clock(),
@@ -194,7 +194,7 @@ final class ClusterParts {
                 quorum,
                 context.tasks(),
                 control, // After a recovery the configured voters have no vote, and get no entries before they
-                         // register.
+                // register.
                 config.isVoter() && !recovery.own().isRecovered(),
                 config.sessionTimeout(),
                 new MetadataCommand.RegisterNode(
@@ -215,7 +215,7 @@ final class ClusterParts {
         // Probes begin before the registration, which may need another leader of the quorum.
         NetworkMonitor probes = Objects.requireNonNull(monitor);
         stopSteps.add("the probes of the network", probes::close);
-        context.start(new NetworkDuty(config.nodeId(), probes, quorum, host, member).task(), control);
+        context.start(new NetworkReaction(config.nodeId(), probes, quorum, host, member).task(), control);
         return member;
     }
 

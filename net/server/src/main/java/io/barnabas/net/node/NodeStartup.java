@@ -54,7 +54,7 @@ final class NodeStartup {
     private final ClientParts clients;
     /** Guarded by {@link #stopSteps}. */
     private boolean serving;
-    /** Why the node does not serve yet, or no longer does; the HTTP listener tells it to visitors. */
+    /** Why the node does not serve yet, or no longer does; the HTTP listener tells it to users. */
     private volatile String obstacle = "the node is starting: opening its data directories";
 
     /** The node that is started, which its parts may have to stop. */

@@ -233,7 +233,7 @@ class KerberosTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "010203", "600f06092a864886f71201020201006e00"})
-    void whatIsNoTicketIsRefused(String hex) throws Exception {
+    void anInvalidTicketIsRefused(String hex) throws Exception {
         try (KafkaSocket socket = handshake(1)) {
             var request = new SaslAuthenticateRequestData()
                     .setAuthBytes(HexFormat.of().parseHex(hex));

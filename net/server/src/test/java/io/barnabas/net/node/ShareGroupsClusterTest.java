@@ -188,7 +188,7 @@ class ShareGroupsClusterTest {
     }
 
     @Test
-    void whatAMemberHeldReachesAnotherAsSoonAsItIsGone() throws Exception {
+    void theRecordsOfADepartedMemberReachAnotherAtOnce() throws Exception {
         create("held", 1, 3);
         set("holders", "share.auto.offset.reset", "earliest");
         nodes.produce(new TopicPartition("held", 0), 0, 20);

@@ -110,7 +110,7 @@ class TransactionsClusterTest {
 
     @Test
     @Order(2)
-    void whoTakesOverShutsTheFormerOneOut() throws Exception {
+    void aNewProducerFencesTheFormerOne() throws Exception {
         create("taken");
         try (KafkaProducer<String, String> old = producer("shared");
                 KafkaProducer<String, String> next = producer("shared")) {

@@ -151,7 +151,7 @@ public final class ReplicaLinks implements ReplicaNetwork, PeerRpc {
     }
 
     @Override
-    public void forsake(int node) {
+    public void redial(int node) {
         Neighbour neighbour = neighbours.get(node);
         if (neighbour != null) {
             neighbour.all.forEach(PeerLink::reopen);

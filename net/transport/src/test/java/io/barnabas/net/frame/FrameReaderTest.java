@@ -103,7 +103,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void whoLeavesLeavesNoMemoryTaken() {
+    void aClosedConnectionHoldsNoMemory() {
         channel.writeInbound(frame(MEGABYTE, 5));
         assertThat(taken()).isEqualTo(MEGABYTE);
         channel.close();
@@ -123,7 +123,7 @@ class FrameReaderTest {
     }
 
     @Test
-    void whoHoldsMemoryWithoutGettingOnLosesTheConnectionWhenOthersWait() {
+    void aStalledConnectionThatHoldsMemoryIsClosedWhenOthersWait() {
         List<EmbeddedChannel> halves = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             halves.add(connect(memory));

@@ -27,7 +27,7 @@ class HeldMemoryTest {
     }
 
     @Test
-    void whoHasGivenItsPartBackCannotShareIt() {
+    void releasedMemoryCannotBeShared() {
         share.take(40);
         HeldMemory held = new HeldMemory(share, 40);
         held.giveBack();

@@ -81,7 +81,7 @@ class HandshakeTest {
     }
 
     @Test
-    void whatOnlyNewerReleasesKnowIsPassedOver() throws IOException {
+    void fieldsOfNewerReleasesAreSkipped() throws IOException {
         try (Socket socket = connect()) {
             send(socket, hello(Hello.VERSION, LocalServers.CLUSTER, "1", ServerKind.PARTITIONS));
             DataInputStream in = new DataInputStream(socket.getInputStream());

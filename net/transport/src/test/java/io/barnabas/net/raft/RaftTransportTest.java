@@ -42,7 +42,7 @@ class RaftTransportTest {
     Path directory;
 
     @Test
-    void whatALeaderAcknowledgesIsOnEveryNodeAndOutlivesTheLeader() throws Exception {
+    void acknowledgedRecordsAreOnEveryNodeAndOutliveTheLeader() throws Exception {
         try (LocalServers servers = LocalServers.started(directory, null)) {
             String leader = awaitLeader(servers);
             List<String> sent = proposeAll(servers, leader, "first", 2_000);
@@ -207,7 +207,7 @@ class RaftTransportTest {
     }
 
     @Test
-    void whatAFrozenLeaderHadNotSentYetIsRefusedWhenItThaws() throws Exception {
+    void theUnsentRecordsOfAFrozenLeaderAreRefusedWhenItResumes() throws Exception {
         Freezer freezer = new Freezer();
         try (LocalServers servers = LocalServers.started(directory, freezer)) {
             String leader = awaitLeader(servers);

@@ -40,14 +40,14 @@ class ReplicaLinksTest {
         public void ready(int node, int loop) {}
 
         @Override
-        public void received(int from, ByteBuffer frame, Runnable letGo) {
-            letGo.run();
+        public void received(int from, ByteBuffer frame, Runnable release) {
+            release.run();
         }
     }
 
     /** The replicas of both nodes share the connection. */
     @Test
-    void whatIsTooLongIsRefusedAndEndsNoConnection() throws Exception {
+    void anOversizedMessageIsRefusedAndClosesNoConnection() throws Exception {
         List<Integer> ports = OwnPorts.take(2);
         Listener listener = new Listener();
         try (ReplicaLinks one = links("1", ports.get(0));

@@ -88,7 +88,7 @@ class PemIdentityTest {
     }
 
     @Test
-    void whatIsMissingIsNamedWithItsFile() throws Exception {
+    void aMissingPartIsNamedWithItsFile() throws Exception {
         Path locked = Files.writeString(directory.resolve("locked.pem"), encrypted() + issued.chain());
         assertThatThrownBy(() -> PemIdentity.read(locked, locked, Optional.empty()))
                 .hasMessageContainingAll("locked.pem", "ssl.key.password", "openssl pkey");

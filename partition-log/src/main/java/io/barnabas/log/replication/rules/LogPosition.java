@@ -1,7 +1,7 @@
 package io.barnabas.log.replication.rules;
 
 /**
- * How far a log has come, as elections compare it (Raft, 5.4.1). A later epoch counts more than any number of records of
+ * The end of a log, as elections compare it (Raft thesis, 3.6.1). A later epoch counts more than any number of records of
  * earlier ones, even if its leader has written nothing.
  *
  * @param epoch the last epoch in the log's history

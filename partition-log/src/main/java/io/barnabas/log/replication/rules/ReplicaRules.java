@@ -18,6 +18,8 @@ import java.util.function.ToLongFunction;
 /**
  * Decides what a replica does about an event: Raft, as a function from a state and an event to the next state and effects.
  * Each object handles one event.
+ *
+ * <p>Section numbers refer to Ongaro's thesis, "Consensus: Bridging Theory and Practice" (2014). The term is Kafka's leader epoch.
  */
 public final class ReplicaRules {
 
@@ -229,6 +231,7 @@ public final class ReplicaRules {
 
     // Elections (Raft, 5.2, 5.4.1 and 9.6).
 
+    /** A pre-vote comes first, and raises no epoch (thesis 9.6, KIP-996). The vote is durable before it counts (thesis 3.8). */
     private void startElection(int epoch, boolean preVote) {
         role = new Candidate(epoch, preVote, Set.of(self));
         if (!preVote) {
@@ -248,13 +251,18 @@ public final class ReplicaRules {
         }
     }
 
+    /**
+     * Votes only for a log that is at least as recent as this one (thesis 3.6.1). Refuses a pre-vote while it hears a leader
+     * (thesis 4.2.3).
+     */
     private void vote(ReplicaId from, Message.VoteRequest ask) {
         if (follows(from)) {
             // A leader requests no votes: the sender leads no more.
             leaderLost();
         }
         LogPosition own = new LogPosition(stored.history().lastEpoch(), log.endOffset());
-        // Not even the same candidate gets a second vote in an epoch: it may have forgotten what it did in it.
+        // Unlike in thesis 3.4, not even the same candidate gets a second vote in an epoch: it may have forgotten what
+        // it did in it. So the stored epoch is the whole record of the vote.
         boolean granted = ask.epoch() > stored.currentEpoch()
                 && ask.position().isAtLeast(own)
                 && members().isVoter(from)
@@ -318,6 +326,7 @@ public final class ReplicaRules {
 
     // Leaders.
 
+    /** Announces the epoch as in KIP-595. Unlike in thesis 6.4, no empty entry is appended: the stored history marks its start. */
     private void lead() {
         role = Leading.begun(log.trimOffset());
         effects.add(new Effect.Elected(stored.currentEpoch()));
@@ -393,7 +402,7 @@ public final class ReplicaRules {
         }
         ToLongFunction<ReplicaId> held = member ->
                 member.equals(self) ? log.syncedOffset() : leader.synced().getOrDefault(member, -1L);
-        // Copies of earlier epochs' records commit nothing before a majority has this epoch's history (Raft, 5.4.2).
+        // Copies of earlier epochs' records commit nothing before a majority has this epoch's history (thesis 3.6.2).
         long begun = stored.history().lastStart();
         long givenUp = members()
                 .heldByEnough(

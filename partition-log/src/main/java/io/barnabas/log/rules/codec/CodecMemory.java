@@ -33,7 +33,7 @@ public final class CodecMemory {
      *
      * @param packed from position to limit; neither moves
      */
-    public static long toUnpack(CompressionType codec, ByteBuffer packed) throws UnreadableRecordsException {
+    public static long toDecompress(CompressionType codec, ByteBuffer packed) throws UnreadableRecordsException {
         return switch (codec) {
             case NONE -> 0;
             case GZIP -> ANY;

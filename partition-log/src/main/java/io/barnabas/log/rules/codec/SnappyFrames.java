@@ -14,7 +14,7 @@ final class SnappyFrames {
     private static final int HEAD = 16;
     private static final int LONGEST_VARINT = 5;
 
-    /** The most times its size that a block unpacks to: a copy of up to 64 bytes takes three. */
+    /** The most times its size that a block decompresses to: a copy of up to 64 bytes takes three. */
     private static final int LARGEST_RATIO = 22;
 
     private SnappyFrames() {}
@@ -46,15 +46,15 @@ final class SnappyFrames {
     /** The memory for one block, which the library reads into a buffer that it doubles until the block fits. */
     private static long memory(ByteBuffer packed, int from, int end) throws UnreadableRecordsException {
         long size = end - from;
-        long unpacked = unpackedSize(packed, from, end);
-        if (unpacked > LARGEST_RATIO * size) {
+        long decompressed = decompressedSize(packed, from, end);
+        if (decompressed > LARGEST_RATIO * size) {
             throw UnreadableRecordsException.broken("a snappy block is corrupt or declares a wrong size");
         }
-        return 3 * size + unpacked;
+        return 3 * size + decompressed;
     }
 
     /** The decompressed size that a block announces: a little-endian varint at its beginning. */
-    private static long unpackedSize(ByteBuffer packed, int from, int end) {
+    private static long decompressedSize(ByteBuffer packed, int from, int end) {
         long size = 0;
         for (int i = 0; i < LONGEST_VARINT && from + i < end; i++) {
             byte part = packed.get(from + i);

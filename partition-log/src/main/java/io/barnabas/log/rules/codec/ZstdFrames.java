@@ -5,7 +5,7 @@ import java.nio.ByteOrder;
 
 /**
  * Reads the headers of the frames and blocks of zstd data (RFC 8878) without decompressing them. A frame announces a window,
- * up to 128 MB, which the library allocates outside the heap; only as much of it is ever touched as the frame unpacks to.
+ * up to 128 MB, which the library allocates outside the heap; only as much of it is ever touched as the frame decompresses to.
  */
 final class ZstdFrames {
 
@@ -54,9 +54,9 @@ final class ZstdFrames {
         }
         skip(DICTIONARY_ID_BYTES[descriptor & 3]);
         long content = contentSize(descriptor >> 6 & 3, single);
-        long unpacked = blocks(single ? content : window);
+        long decompressed = blocks(single ? content : window);
         skip((descriptor & 4) != 0 ? Integer.BYTES : 0);
-        largest = Math.max(largest, single ? unpacked : Math.min(window, unpacked));
+        largest = Math.max(largest, single ? decompressed : Math.min(window, decompressed));
     }
 
     private long contentSize(int flag, boolean single) throws UnreadableRecordsException {
@@ -71,10 +71,10 @@ final class ZstdFrames {
         };
     }
 
-    /** The most bytes that the blocks of a frame can unpack to. */
+    /** The most bytes that the blocks of a frame can decompress to. */
     private long blocks(long window) throws UnreadableRecordsException {
         long most = window < 0 ? LARGEST_BLOCK : Math.min(window, LARGEST_BLOCK);
-        long unpacked = 0;
+        long decompressed = 0;
         boolean last = false;
         while (!last) {
             need(3);
@@ -83,21 +83,21 @@ final class ZstdFrames {
             int size = head >> 3;
             switch (head >> 1 & 3) {
                 case 0 -> {
-                    unpacked += size;
+                    decompressed += size;
                     skip(size);
                 }
                 case 1 -> {
-                    unpacked += size;
+                    decompressed += size;
                     skip(1);
                 }
                 case 2 -> {
-                    unpacked += most;
+                    decompressed += most;
                     skip(size);
                 }
                 default -> throw UnreadableRecordsException.broken("a zstd block has an unknown type");
             }
         }
-        return unpacked;
+        return decompressed;
     }
 
     private void need(int bytes) throws UnreadableRecordsException {

@@ -1,7 +1,7 @@
 package io.barnabas.log.replication.rules;
 
 /**
- * How far the search goes.
+ * The bounds of the search.
  *
  * @param members how many of the replicas are members at first; the others are learners
  * @param generations how often the members change, and one

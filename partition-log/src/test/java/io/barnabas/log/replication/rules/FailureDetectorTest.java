@@ -48,7 +48,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void whoSleptDoesNotJudgeOthers() {
+    void aNodeThatWasPausedSuspectsNoOther() {
         watch.heard(2, PROCESS, 0);
         looksUntil(100, 500);
         assertThat(watch.silent(5_000)).isEmpty();

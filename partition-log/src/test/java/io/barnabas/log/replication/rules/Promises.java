@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What was seen of a partition's leaders so far, held against what all replicas together promise. */
+/** The observed history of a partition's leaders, checked against the guarantees of replication. */
 final class Promises {
 
     /** In the place of a record that was given up. */

@@ -200,7 +200,7 @@ class ReplicaRulesTest {
     }
 
     @Test
-    void whoSeesALeaderDoesNotHelpAnother() {
+    void aReplicaThatHearsItsLeaderVotesForNoOther() {
         ReplicaId self = new ReplicaId(1, 0);
         ReplicaId leader = new ReplicaId(2, 0);
         ReplicaId returned = new ReplicaId(3, 0);
@@ -299,7 +299,7 @@ class ReplicaRulesTest {
     }
 
     @Test
-    void whoLeadsNextShowsNothingThatWasGivenUp() {
+    void theNextLeaderShowsNoDiscardedRecords() {
         ReplicaId self = new ReplicaId(1, 0);
         ReplicaId other = new ReplicaId(2, 0);
         Members members = Members.of(1, self, other, new ReplicaId(3, 0));

@@ -30,36 +30,36 @@ class CodecMemoryTest {
     void aWindowCountsAsFarAsItIsFilled() throws Exception {
         byte[] bytes = new byte[40 * MB];
         ByteBuffer usual = packed(Compression.zstd().level(3).build(), bytes);
-        assertThat(CodecMemory.toUnpack(CompressionType.ZSTD, usual)).isBetween(2L * MB, 3L * MB);
+        assertThat(CodecMemory.toDecompress(CompressionType.ZSTD, usual)).isBetween(2L * MB, 3L * MB);
         ByteBuffer hardest = packed(Compression.zstd().level(22).build(), bytes);
-        assertThat(CodecMemory.toUnpack(CompressionType.ZSTD, hardest)).isBetween(40L * MB, 42L * MB);
+        assertThat(CodecMemory.toDecompress(CompressionType.ZSTD, hardest)).isBetween(40L * MB, 42L * MB);
         ByteBuffer small = packed(Compression.zstd().level(22).build(), new byte[100]);
-        assertThat(CodecMemory.toUnpack(CompressionType.ZSTD, small)).isLessThan(MB);
+        assertThat(CodecMemory.toDecompress(CompressionType.ZSTD, small)).isLessThan(MB);
     }
 
     @Test
     void blocksCountAsTheyAreAnnounced() throws Exception {
         byte[] bytes = new byte[10 * MB];
         ByteBuffer lz4 = packed(Compression.lz4().build(), bytes);
-        assertThat(CodecMemory.toUnpack(CompressionType.LZ4, lz4)).isLessThan(200_000);
+        assertThat(CodecMemory.toDecompress(CompressionType.LZ4, lz4)).isLessThan(200_000);
         lz4.put(5, (byte) 0x70);
-        assertThat(CodecMemory.toUnpack(CompressionType.LZ4, lz4)).isBetween(4L * MB, 5L * MB);
-        assertThat(CodecMemory.toUnpack(
+        assertThat(CodecMemory.toDecompress(CompressionType.LZ4, lz4)).isBetween(4L * MB, 5L * MB);
+        assertThat(CodecMemory.toDecompress(
                         CompressionType.SNAPPY, packed(Compression.snappy().build(), bytes)))
                 .isLessThan(200_000);
         ByteBuffer bare = ByteBuffer.wrap(org.xerial.snappy.Snappy.compress(bytes));
-        assertThat(CodecMemory.toUnpack(CompressionType.SNAPPY, bare)).isBetween(10L * MB, 12L * MB);
+        assertThat(CodecMemory.toDecompress(CompressionType.SNAPPY, bare)).isBetween(10L * MB, 12L * MB);
     }
 
     @Test
     void snappyBlocksThatLieAreFoundOut() throws Exception {
         ByteBuffer bare = ByteBuffer.wrap(new byte[] {-1, -1, -1, -1, 7, 0, 0, 0});
-        assertThatThrownBy(() -> CodecMemory.toUnpack(CompressionType.SNAPPY, bare))
+        assertThatThrownBy(() -> CodecMemory.toDecompress(CompressionType.SNAPPY, bare))
                 .isInstanceOf(UnreadableRecordsException.class);
         ByteBuffer framed = packed(Compression.snappy().build(), new byte[1_000]);
         for (int lie : new int[] {Integer.MAX_VALUE, -1}) {
             framed.putInt(16, lie);
-            assertThatThrownBy(() -> CodecMemory.toUnpack(CompressionType.SNAPPY, framed))
+            assertThatThrownBy(() -> CodecMemory.toDecompress(CompressionType.SNAPPY, framed))
                     .isInstanceOf(UnreadableRecordsException.class);
         }
     }
@@ -77,11 +77,11 @@ class CodecMemoryTest {
                     : Compression.of(codec).build();
             ByteBuffer packed = packed(compression, bytes);
             int size = packed.remaining();
-            assertThat(CodecMemory.toUnpack(codec, packed)).isPositive();
+            assertThat(CodecMemory.toDecompress(codec, packed)).isPositive();
             assertThat(packed.remaining()).isEqualTo(size);
             if (codec == CompressionType.ZSTD) {
                 ByteBuffer cut = packed.slice(0, random.nextInt(1, size));
-                assertThatThrownBy(() -> CodecMemory.toUnpack(codec, cut))
+                assertThatThrownBy(() -> CodecMemory.toDecompress(codec, cut))
                         .isInstanceOf(UnreadableRecordsException.class);
             }
         });

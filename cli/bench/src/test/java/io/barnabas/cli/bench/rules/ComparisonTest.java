@@ -60,7 +60,7 @@ class ComparisonTest {
     }
 
     @Test
-    void whatOneSideDidNotMeasureHasNoRatioAndIsNotLost() {
+    void aFigureOfOnlyOneSideIsKeptWithoutARatio() {
         Comparison.Row row = row(Figure.Better.HIGHER, new double[] {10}, new double[] {});
 
         assertThat(row.ratio()).isEmpty();

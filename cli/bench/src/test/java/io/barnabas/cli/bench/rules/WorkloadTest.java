@@ -46,7 +46,7 @@ class WorkloadTest {
     }
 
     @Test
-    void whatTheTextNamesGoesBeforeWhatIsChangedForAll() {
+    void valuesInTheTextOverrideCommonValues() {
         Map<String, String> changed = Map.of("records", "10", "kills", "2");
 
         assertThat(Workload.parse("produce:size=7:records=99", changed).parameters())
@@ -108,7 +108,7 @@ class WorkloadTest {
                 "produce:keyed=1",
                 "failover:fault=stop"
             })
-    void whatIsNoWorkloadIsSaid(String text) {
+    void anInvalidWorkloadIsReported(String text) {
         assertThatThrownBy(() -> parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'");

@@ -147,7 +147,7 @@ class PermissionsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"PUT /config", "DELETE /config", "PUT /mode/orders-value", "DELETE /mode", "DELETE /contexts/c"})
-    void whatConcernsAllSubjectsTakesRightsOnTheCluster(String line) throws IOException {
+    void requestsAboutAllSubjectsNeedRightsOnTheCluster(String line) throws IOException {
         registry.rights = (action, topic, audited) -> topic.isPresent();
 
         assertThat(registry.error(line, "{'compatibility':'NONE','mode':'READONLY'}"))

@@ -62,10 +62,10 @@ public final class PeerRequests implements Peers {
 
     @Override
     public CompletableFuture<ApiMessage> ask(
-            NodeInfo node, Visitor visitor, short version, ApiMessage request, Duration timeout) {
+            NodeInfo node, ForwardedUser user, short version, ApiMessage request, Duration timeout) {
         ClientQuestion.Builder question = ClientQuestion.newBuilder()
-                .setPrincipal(visitor.principal())
-                .setAddress(visitor.address().getHostAddress());
+                .setPrincipal(user.principal())
+                .setAddress(user.address().getHostAddress());
         return ask(node, question, version, request, timeout);
     }
 
@@ -114,8 +114,8 @@ public final class PeerRequests implements Peers {
         private final ClientQuotas quotas;
 
         /**
-         * @param control the permissions of visitors
-         * @param quotas the quotas of visitors
+         * @param control the permissions of users
+         * @param quotas the quotas of users
          */
         public Answers(
                 ApiTable apis, KafkaEventLoops loops, FrameMemory memory, AccessControl control, ClientQuotas quotas) {
@@ -136,9 +136,9 @@ public final class PeerRequests implements Peers {
                             "API " + question.getApi() + " is not served in version " + version));
             ApiMessage request = api.key().messageType.newRequest();
             request.read(new ByteBufferAccessor(question.getRequest().asReadOnlyByteBuffer()), version);
-            String visitor = question.getPrincipal();
+            String user = question.getPrincipal();
             InetSocketAddress remote = new InetSocketAddress(address(question.getAddress()), 0);
-            Access access = visitor.isEmpty() ? Access.OPEN : control.of(visitor, remote);
+            Access access = user.isEmpty() ? Access.OPEN : control.of(user, remote);
             Errors refusal = api.refusal(access, request);
             if (refusal != Errors.NONE) {
                 return CompletableFuture.completedFuture(
@@ -153,9 +153,9 @@ public final class PeerRequests implements Peers {
                     false,
                     "",
                     remote,
-                    Login.known(() -> visitor.isEmpty() ? PRINCIPAL : visitor),
+                    Login.known(() -> user.isEmpty() ? PRINCIPAL : user),
                     access,
-                    new MutationQuota(visitor.isEmpty() ? ClientQuotas.NONE : quotas),
+                    new MutationQuota(user.isEmpty() ? ClientQuotas.NONE : quotas),
                     loops.group().next(),
                     new Departure(),
                     new HeldMemory(memory.lanes().getFirst(), 0));

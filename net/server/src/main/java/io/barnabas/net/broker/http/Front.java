@@ -11,5 +11,5 @@ interface Front {
     String admit(String path, HttpHeaders headers, InetSocketAddress remote) throws RefusedException;
 
     /** Answers a request that was admitted. */
-    Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException;
+    Reply answer(PageRequest request) throws RefusedException, IOException, InterruptedException;
 }

@@ -16,8 +16,8 @@ final class HealthPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException {
-        return switch (visit.path()) {
+    public Reply answer(PageRequest request) throws RefusedException {
+        return switch (request.path()) {
             case "/health/live" -> Reply.text(200, "live");
             case "/health/ready" ->
                 obstacle.get().map(why -> Reply.text(503, why)).orElseGet(() -> Reply.text(200, "ready"));

@@ -40,11 +40,11 @@ final class MetricsPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException {
-        if (!control.of(visit.principal(), visit.remote()).allowsCluster(Operation.DESCRIBE)) {
-            throw new RefusedException(403, visit.principal() + " may not describe the cluster");
+    public Reply answer(PageRequest request) throws RefusedException {
+        if (!control.of(request.principal(), request.remote()).allowsCluster(Operation.DESCRIBE)) {
+            throw new RefusedException(403, request.principal() + " may not describe the cluster");
         }
-        ExpositionFormatWriter format = format(visit.accept());
+        ExpositionFormatWriter format = format(request.accept());
         return new Reply.Document(format.getContentType(), turns, out -> write(format, out));
     }
 

@@ -23,9 +23,9 @@ final class Notice implements Front {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException {
-        if (visit.path().startsWith(HealthPage.PATH)) {
-            return health.answer(visit);
+    public Reply answer(PageRequest request) throws RefusedException {
+        if (request.path().startsWith(HealthPage.PATH)) {
+            return health.answer(request);
         }
         throw new RefusedException(503, reason.get());
     }

@@ -31,44 +31,44 @@ public final class OtherNodes {
     }
 
     /** Whether a request asks for a page of another node. */
-    boolean isMeant(PageRequest visit) throws RefusedException {
-        return visit.number(NODE, broker.nodeId()) != broker.nodeId();
+    boolean isMeant(PageRequest request) throws RefusedException {
+        return request.number(NODE, broker.nodeId()) != broker.nodeId();
     }
 
-    Reply ask(PageRequest visit) throws RefusedException, InterruptedException {
-        if (!visit.method().equals(HttpMethod.GET)) {
+    Reply ask(PageRequest request) throws RefusedException, InterruptedException {
+        if (!request.method().equals(HttpMethod.GET)) {
             throw new RefusedException(405, "only GET requests are forwarded to other nodes");
         }
-        int id = (int) visit.number(NODE, broker.nodeId(), Integer.MIN_VALUE, Integer.MAX_VALUE);
+        int id = (int) request.number(NODE, broker.nodeId(), Integer.MIN_VALUE, Integer.MAX_VALUE);
         NodeInfo node =
                 broker.quorum().image().node(id).orElseThrow(() -> new RefusedException(404, "there is no node " + id));
-        PageAnswer answer = Questions.await(broker.peers().ask(node, question(visit), TIMEOUT));
+        PageAnswer answer = Questions.await(broker.peers().ask(node, question(request), TIMEOUT));
         return new Reply.Whole(
                 answer.getStatus(), answer.getType(), answer.getBody().toByteArray());
     }
 
-    public static PageQuestion question(PageRequest visit) {
+    public static PageQuestion question(PageRequest request) {
         return PageQuestion.newBuilder()
-                .setPath(visit.path())
-                .putAllQuery(visit.query().entrySet().stream()
+                .setPath(request.path())
+                .putAllQuery(request.query().entrySet().stream()
                         .filter(part -> !part.getKey().equals(NODE))
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, part -> part.getValue().getFirst())))
-                .setPrincipal(visit.principal())
-                .setAddress(visit.remote().getAddress().getHostAddress())
+                .setPrincipal(request.principal())
+                .setAddress(request.remote().getAddress().getHostAddress())
                 .build();
     }
 
     /** Returns a request with its method and its body. */
-    public static PageQuestion whole(PageRequest visit) {
-        return question(visit).toBuilder()
-                .setMethod(visit.method().name())
-                .setUri(visit.uri())
-                .setBody(ByteString.copyFrom(visit.body()))
+    public static PageQuestion whole(PageRequest request) {
+        return question(request).toBuilder()
+                .setMethod(request.method().name())
+                .setUri(request.uri())
+                .setBody(ByteString.copyFrom(request.body()))
                 .build();
     }
 
-    static PageRequest visit(PageQuestion question) {
+    static PageRequest requestOf(PageQuestion question) {
         boolean isWhole = !question.getMethod().isEmpty();
         return new PageRequest(
                 isWhole ? HttpMethod.valueOf(question.getMethod()) : HttpMethod.GET,

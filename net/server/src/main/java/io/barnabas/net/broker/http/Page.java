@@ -5,10 +5,10 @@ import java.io.IOException;
 /** Answers requests of one kind, on a thread that may block. */
 @FunctionalInterface
 public interface Page {
-    Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException;
+    Reply answer(PageRequest request) throws RefusedException, IOException, InterruptedException;
 
     /** Answers a request that another node has forwarded with its method and body. */
-    default Reply answerForwarded(PageRequest visit) throws RefusedException, InterruptedException {
+    default Reply answerForwarded(PageRequest request) throws RefusedException, InterruptedException {
         throw new RefusedException(405, "only GET requests are forwarded to other nodes");
     }
 

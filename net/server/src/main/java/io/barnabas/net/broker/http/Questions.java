@@ -5,7 +5,7 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.admin.AdminApi;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.Peers.Visitor;
+import io.barnabas.net.broker.Peers.ForwardedUser;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -25,31 +25,31 @@ public final class Questions {
         this.broker = broker;
     }
 
-    public static Visitor visitor(PageRequest visit) {
-        return new Visitor(visit.principal(), visit.remote().getAddress());
+    public static ForwardedUser user(PageRequest httpRequest) {
+        return new ForwardedUser(httpRequest.principal(), httpRequest.remote().getAddress());
     }
 
-    public ApiMessage ask(PageRequest visit, NodeInfo node, short version, ApiMessage request)
+    public ApiMessage ask(PageRequest httpRequest, NodeInfo node, short version, ApiMessage request)
             throws RefusedException, InterruptedException {
-        return await(broker.peers().ask(node, visitor(visit), version, request, TIMEOUT));
+        return await(broker.peers().ask(node, user(httpRequest), version, request, TIMEOUT));
     }
 
     /** Sends an admin request to this node, which forwards it if its routing says so. Its own answer has no timeout. */
-    public <Q, A> A ask(PageRequest visit, AdminApi<Q, A> api, Q request)
+    public <Q, A> A ask(PageRequest httpRequest, AdminApi<Q, A> api, Q request)
             throws RefusedException, InterruptedException {
         NodeInfo self = broker.quorum()
                 .image()
                 .node(broker.nodeId())
                 .orElseThrow(() -> new RefusedException(503, "this node is not registered yet"));
-        return ask(visit, self, api, request);
+        return ask(httpRequest, self, api, request);
     }
 
     /** Sends an admin request to a node, and gives a refusal its HTTP status. */
-    public <Q, A> A ask(PageRequest visit, NodeInfo node, AdminApi<Q, A> api, Q request)
+    public <Q, A> A ask(PageRequest httpRequest, NodeInfo node, AdminApi<Q, A> api, Q request)
             throws RefusedException, InterruptedException {
         try {
             return broker.peers()
-                    .ask(node, visitor(visit), api, request, TIMEOUT)
+                    .ask(node, user(httpRequest), api, request, TIMEOUT)
                     .get();
         } catch (ExecutionException e) {
             AdminException refusal = e.getCause() instanceof AdminException known
@@ -59,19 +59,19 @@ public final class Questions {
             throw new RefusedException(
                     refusal.isUnsupported() ? 503 : refusal.status(),
                     lacksClusterPermission
-                            ? visit.principal() + " may not " + api.operation() + " the cluster"
+                            ? httpRequest.principal() + " may not " + api.operation() + " the cluster"
                             : refusal.reason());
         }
     }
 
     /** Sends a request to the coordinator of a group. */
-    public ApiMessage askCoordinator(PageRequest visit, String group, short version, ApiMessage request)
+    public ApiMessage askCoordinator(PageRequest httpRequest, String group, short version, ApiMessage request)
             throws RefusedException, InterruptedException {
         NodeInfo node = broker.quorum()
                 .image()
                 .node(broker.quorum().image().coordinator(group).nodeId())
                 .orElseThrow(() -> new RefusedException(503, "group " + group + " currently has no coordinator"));
-        return ask(visit, node, version, request);
+        return ask(httpRequest, node, version, request);
     }
 
     public static <T> T await(CompletableFuture<T> answer) throws RefusedException, InterruptedException {

@@ -134,8 +134,8 @@ public final class Router implements Front {
     }
 
     /**
-     * Refuses requests from pages of other sites, which must not act through a visitor's browser: it would send the
-     * visitor's password along. Browsers name the site of the page in the request; other clients name none.
+     * Refuses requests from pages of other sites, which must not act through a user's browser: it would send the
+     * user's password along. Browsers name the site of the page in the request; other clients name none.
      */
     private static void requireOwnPage(HttpHeaders headers) throws RefusedException {
         String origin = headers.get(HttpHeaderNames.ORIGIN);
@@ -146,34 +146,36 @@ public final class Router implements Front {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
-        if (logins.isPresent() && visit.principal().equals(ListenerTls.ANONYMOUS) && !isForEverybody(visit.path())) {
+    public Reply answer(PageRequest request) throws RefusedException, IOException, InterruptedException {
+        if (logins.isPresent()
+                && request.principal().equals(ListenerTls.ANONYMOUS)
+                && !isForEverybody(request.path())) {
             throw new RefusedException(401, "log in as a user of the cluster");
         }
-        Page page = pageOf(visit);
-        return !page.choosesNode() && others.isMeant(visit) ? others.ask(visit) : page.answer(visit);
+        Page page = pageOf(request);
+        return !page.choosesNode() && others.isMeant(request) ? others.ask(request) : page.answer(request);
     }
 
-    private Page pageOf(PageRequest visit) throws RefusedException {
-        for (Map.Entry<String, Page> page = pages.floorEntry(visit.path());
+    private Page pageOf(PageRequest request) throws RefusedException {
+        for (Map.Entry<String, Page> page = pages.floorEntry(request.path());
                 page != null;
                 page = pages.lowerEntry(page.getKey())) {
-            if (visit.path().startsWith(page.getKey())) {
+            if (request.path().startsWith(page.getKey())) {
                 return page.getValue();
             }
         }
-        throw new RefusedException(404, "there is nothing at " + visit.path());
+        throw new RefusedException(404, "there is nothing at " + request.path());
     }
 
     /** Answers a request that another node forwards; that node has authenticated the user. */
     public PageAnswer answer(PageQuestion question) {
         try {
             try {
-                PageRequest visit = OtherNodes.visit(question);
+                PageRequest request = OtherNodes.requestOf(question);
                 return OtherNodes.answer(
                         question.getMethod().isEmpty()
-                                ? answer(visit)
-                                : pageOf(visit).answerForwarded(visit));
+                                ? answer(request)
+                                : pageOf(request).answerForwarded(request));
             } catch (RefusedException e) {
                 return OtherNodes.answer(Reply.text(e.status(), Causes.message(e)));
             }

@@ -26,60 +26,60 @@ public final class UserQuotas {
 
     /** Returns a page whose POST bodies count as produced, and whose other responses count as consumed. A stream needs a {@link Meter}. */
     public Page counted(Page records) {
-        return visit -> {
-            if (visit.method().equals(HttpMethod.POST)) {
-                admit(visit, QuotaKey.PRODUCED);
-                use(visit, QuotaKey.PRODUCED, visit.body().length);
-                return records.answer(visit);
+        return request -> {
+            if (request.method().equals(HttpMethod.POST)) {
+                admit(request, QuotaKey.PRODUCED);
+                use(request, QuotaKey.PRODUCED, request.body().length);
+                return records.answer(request);
             }
-            admit(visit, QuotaKey.CONSUMED);
-            Reply reply = records.answer(visit);
+            admit(request, QuotaKey.CONSUMED);
+            Reply reply = records.answer(request);
             if (reply instanceof Reply.Whole whole) {
-                use(visit, QuotaKey.CONSUMED, whole.body().length);
+                use(request, QuotaKey.CONSUMED, whole.body().length);
             }
             return reply;
         };
     }
 
     /** Counts bytes, and waits until the user is within the quota again. */
-    public void throttle(PageRequest visit, QuotaKey key, long bytes) throws InterruptedException {
+    public void throttle(PageRequest request, QuotaKey key, long bytes) throws InterruptedException {
         // The quota may be raised in the meantime.
-        for (long waitMs = use(visit, key, bytes); waitMs > 0; waitMs = use(visit, key, 0)) {
+        for (long waitMs = use(request, key, bytes); waitMs > 0; waitMs = use(request, key, 0)) {
             TimeUnit.MILLISECONDS.sleep(Math.min(waitMs, MAX_WAIT_MS));
         }
     }
 
-    private void admit(PageRequest visit, QuotaKey key) throws RefusedException, InterruptedException {
-        long waitMs = use(visit, key, 0);
+    private void admit(PageRequest request, QuotaKey key) throws RefusedException, InterruptedException {
+        long waitMs = use(request, key, 0);
         if (waitMs > MAX_WAIT_MS) {
             throw new RefusedException(
                     429,
-                    visit.principal() + " has exceeded the quota " + key.kafkaName() + "; try again in "
+                    request.principal() + " has exceeded the quota " + key.kafkaName() + "; try again in "
                             + Math.ceilDiv(waitMs, 1000) + " s");
         }
         TimeUnit.MILLISECONDS.sleep(waitMs);
     }
 
-    private long use(PageRequest visit, QuotaKey key, long bytes) {
-        return quotas.use(key, visit.principal(), null, (double) bytes);
+    private long use(PageRequest request, QuotaKey key, long bytes) {
+        return quotas.use(key, request.principal(), null, (double) bytes);
     }
 
     /** Sends a response at the rate of the user's quota. The user pays for what is sent or for what is searched, whichever is more. */
     public final class Meter extends FilterOutputStream {
 
-        private final PageRequest visit;
+        private final PageRequest request;
         private long sent;
         private long paid;
 
-        public Meter(OutputStream out, PageRequest visit) {
+        public Meter(OutputStream out, PageRequest request) {
             super(out);
-            this.visit = visit;
+            this.request = request;
         }
 
         /** Waits until the quota allows for the bytes that were sent or searched so far. */
         public void payUpTo(long totalBytes) throws IOException {
             if (totalBytes > paid) {
-                long waitMs = use(visit, QuotaKey.CONSUMED, totalBytes - paid);
+                long waitMs = use(request, QuotaKey.CONSUMED, totalBytes - paid);
                 paid = totalBytes;
                 if (waitMs > 0) {
                     out.flush();
@@ -105,7 +105,7 @@ public final class UserQuotas {
 
         private void pause() throws InterruptedIOException {
             try {
-                throttle(visit, QuotaKey.CONSUMED, 0);
+                throttle(request, QuotaKey.CONSUMED, 0);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("the node is stopping");

@@ -23,16 +23,16 @@ final class VerdictPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, InterruptedException {
-        return switch (visit.path()) {
+    public Reply answer(PageRequest request) throws RefusedException, InterruptedException {
+        return switch (request.path()) {
             case PATH ->
                 Reply.json(ReportJson.write(
-                        Questions.await(health.verdict(control.of(visit.principal(), visit.remote())))));
+                        Questions.await(health.verdict(control.of(request.principal(), request.remote())))));
             case STATUS_PATH -> {
                 Severity status = Questions.await(health.verdict(Access.OPEN)).status();
                 yield Reply.text(status == Severity.ERROR ? 503 : 200, ReportJson.label(status));
             }
-            default -> throw new RefusedException(404, "there is nothing at " + visit.path());
+            default -> throw new RefusedException(404, "there is nothing at " + request.path());
         };
     }
 }

@@ -205,7 +205,7 @@ public final class RecordReader {
                 try {
                     if (visitor.enter(header, hasRecords)
                             && hasRecords
-                            && !memory.unpacking().read(batch, header, this::visitRecords)) {
+                            && !memory.decompression().read(batch, header, this::visitRecords)) {
                         return;
                     }
                 } catch (UnreadableRecordsException e) {

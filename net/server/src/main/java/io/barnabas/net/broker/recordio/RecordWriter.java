@@ -4,7 +4,7 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.Peers.Visitor;
+import io.barnabas.net.broker.Peers.ForwardedUser;
 import io.barnabas.net.common.config.TopicConfigs;
 import java.time.Duration;
 import java.util.List;
@@ -53,11 +53,11 @@ public final class RecordWriter {
     /**
      * Writes a batch.
      *
-     * @param visitor the user whose permissions apply; empty for the node's own purposes
+     * @param user the user whose permissions apply; empty for the node's own purposes
      * @return the first offset; fails with the leader's error, or an IOException when the leader does not answer
      */
     public CompletableFuture<Long> write(
-            Optional<Visitor> visitor, TopicInfo topic, int partition, MemoryRecords batch) {
+            Optional<ForwardedUser> user, TopicInfo topic, int partition, MemoryRecords batch) {
         Optional<NodeInfo> leader = broker.quorum()
                 .image()
                 .node(broker.leaderOf(topic.id(), partition).leader());
@@ -73,7 +73,7 @@ public final class RecordWriter {
                         .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData()
                                 .setIndex(partition)
                                 .setRecords(batch))));
-        CompletableFuture<ApiMessage> answer = visitor.map(
+        CompletableFuture<ApiMessage> answer = user.map(
                         one -> broker.peers().ask(leader.get(), one, BY_NAME, request, TIMEOUT))
                 .orElseGet(() -> broker.peers().ask(leader.get(), BY_NAME, request, TIMEOUT));
         return answer.thenApply(response -> {

@@ -28,23 +28,23 @@ public final class BalancePage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
-        if (!visit.path().equals(PATH)) {
-            throw new RefusedException(404, "there is nothing at " + visit.path());
+    public Reply answer(PageRequest httpRequest) throws RefusedException, IOException, InterruptedException {
+        if (!httpRequest.path().equals(PATH)) {
+            throw new RefusedException(404, "there is nothing at " + httpRequest.path());
         }
-        BalanceRequest request = request(visit);
-        return Reply.json(ReportJson.write(questions.ask(visit, AdminApis.balance(request), request)));
+        BalanceRequest request = request(httpRequest);
+        return Reply.json(ReportJson.write(questions.ask(httpRequest, AdminApis.balance(request), request)));
     }
 
-    private static BalanceRequest request(PageRequest visit) throws RefusedException {
-        if (visit.method().equals(HttpMethod.GET)) {
-            return BalanceRequest.of(visit.number("plan", 0, 0, 1) == 1 ? Action.PLAN : Action.STATUS);
+    private static BalanceRequest request(PageRequest httpRequest) throws RefusedException {
+        if (httpRequest.method().equals(HttpMethod.GET)) {
+            return BalanceRequest.of(httpRequest.number("plan", 0, 0, 1) == 1 ? Action.PLAN : Action.STATUS);
         }
-        if (!visit.method().equals(HttpMethod.POST)) {
+        if (!httpRequest.method().equals(HttpMethod.POST)) {
             throw new RefusedException(405, "the balancer accepts only GET and POST");
         }
         try {
-            return BalanceEnvelope.parse(new String(visit.body(), StandardCharsets.UTF_8));
+            return BalanceEnvelope.parse(new String(httpRequest.body(), StandardCharsets.UTF_8));
         } catch (AdminException e) {
             throw new RefusedException(e.status(), e.reason());
         }

@@ -10,13 +10,13 @@ import io.barnabas.metadata.rules.image.RecoveryState;
 import io.barnabas.net.Causes;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.feature.balance.rules.BalanceInput;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import io.barnabas.net.feature.balance.rules.BalanceRequest;
 import io.barnabas.net.feature.balance.rules.BalanceSettings;
 import io.barnabas.net.feature.balance.rules.NodeLoad;
 import io.barnabas.net.feature.balance.rules.NodeWatch;
 import io.barnabas.net.feature.balance.rules.Orders.RefusedOrderException;
-import io.barnabas.net.feature.balance.rules.Picture;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import java.time.Duration;
@@ -75,7 +75,7 @@ public final class Balancer implements AutoCloseable {
     public Balancer(Broker broker) {
         this.broker = broker;
         this.voters = new Voters(broker.quorum());
-        this.rounds = new Rounds(broker, this::picture);
+        this.rounds = new Rounds(broker, this::input);
     }
 
     public void start() {
@@ -95,10 +95,10 @@ public final class Balancer implements AutoCloseable {
         return Optional.ofNullable(report);
     }
 
-    private Picture picture(Map<Integer, NodeLoad> loads) {
+    private BalanceInput input(Map<Integer, NodeLoad> loads) {
         MetadataImage image = broker.quorum().image();
         nodeWatch.look(image, quorumClockMs);
-        return new Picture(
+        return new BalanceInput(
                 image,
                 SettingsInForce.of(broker),
                 image.balance().isRequested(),
@@ -123,23 +123,23 @@ public final class Balancer implements AutoCloseable {
         QuorumStatus status = broker.quorum().status();
         quorumClockMs += status.leader() >= 0 ? now - tickedMs : 0;
         tickedMs = now;
-        Picture picture = picture(Map.of());
-        long windowMs = picture.settings().trafficWindowMs();
+        BalanceInput input = input(Map.of());
+        long windowMs = input.settings().trafficWindowMs();
         if (now - sampledMs > windowMs / SAMPLES_IN_WINDOW) {
             broker.traffic().partitions().sample(now - sampledMs, windowMs);
             sampledMs = now;
         }
         if (status.leader() != broker.nodeId()) {
             report = null;
-        } else if (picture.image().has(FeatureLevels.Feature.BALANCING) && !isRecovering()) {
+        } else if (input.image().has(FeatureLevels.Feature.BALANCING) && !isRecovering()) {
             if (ledTerm != status.term()) {
                 catchUp(status);
                 return;
             }
             if (mayChangeVoters) {
-                voters.look(picture, Rounds.votersOf(status));
+                voters.look(input, Rounds.votersOf(status));
             }
-            if (isRoundDue(picture, now)) {
+            if (isRoundDue(input, now)) {
                 round();
             }
         }
@@ -156,8 +156,8 @@ public final class Balancer implements AutoCloseable {
         ledTerm = status.term();
     }
 
-    private boolean isRoundDue(Picture picture, long now) {
-        MetadataImage image = picture.image();
+    private boolean isRoundDue(BalanceInput input, long now) {
+        MetadataImage image = input.image();
         BalanceState state = image.balance();
         BalanceReport last = report;
         boolean hasWork = state.run().isPresent()
@@ -168,7 +168,7 @@ public final class Balancer implements AutoCloseable {
         if (hasWork) {
             return now - roundEndedMs >= busyPauseMs;
         }
-        boolean isIdle = picture.settings().mode() == BalanceSettings.Mode.OFF
+        boolean isIdle = input.settings().mode() == BalanceSettings.Mode.OFF
                 && state.moves().isEmpty()
                 && state.assignedTopics().isEmpty();
         if (isIdle) {
@@ -176,9 +176,9 @@ public final class Balancer implements AutoCloseable {
             return false;
         }
         // A round that came just before the nodes counted as settled is repeated as soon as they do.
-        long settledForMs = picture.stableMs() - picture.settings().intervalMs();
+        long settledForMs = input.stableMs() - input.settings().intervalMs();
         long sinceMs = now - roundEndedMs;
-        return sinceMs >= Math.max(busyPauseMs, picture.settings().intervalMs())
+        return sinceMs >= Math.max(busyPauseMs, input.settings().intervalMs())
                 || sinceMs >= busyPauseMs && settledForMs >= 0 && settledForMs < sinceMs;
     }
 

@@ -12,6 +12,7 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.balance.rules.BalanceInput;
 import io.barnabas.net.feature.balance.rules.BalanceReport;
 import io.barnabas.net.feature.balance.rules.BalanceRequest;
 import io.barnabas.net.feature.balance.rules.Conclusions;
@@ -21,7 +22,6 @@ import io.barnabas.net.feature.balance.rules.MoveWatch;
 import io.barnabas.net.feature.balance.rules.NodeLoad;
 import io.barnabas.net.feature.balance.rules.Orders;
 import io.barnabas.net.feature.balance.rules.Orders.RefusedOrderException;
-import io.barnabas.net.feature.balance.rules.Picture;
 import io.barnabas.net.feature.balance.rules.Plan;
 import io.barnabas.net.feature.balance.rules.Planner;
 import io.barnabas.net.feature.balance.rules.Reporter;
@@ -54,15 +54,15 @@ final class Rounds {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Broker broker;
-    private final Function<Map<Integer, NodeLoad>, Picture> pictures;
+    private final Function<Map<Integer, NodeLoad>, BalanceInput> inputs;
     private final MoveWatch moveWatch = new MoveWatch();
     /** The goals that were blocked in the last round, which is logged only when it begins. */
     private Set<Move.Reason> blocked = Set.of();
 
-    /** @param pictures makes the picture of this moment with given loads */
-    Rounds(Broker broker, Function<Map<Integer, NodeLoad>, Picture> pictures) {
+    /** @param inputs makes the input of this moment with given loads */
+    Rounds(Broker broker, Function<Map<Integer, NodeLoad>, BalanceInput> inputs) {
         this.broker = broker;
-        this.pictures = pictures;
+        this.inputs = inputs;
     }
 
     static Set<Integer> votersOf(QuorumStatus status) {
@@ -79,35 +79,35 @@ final class Rounds {
         return voters;
     }
 
-    private Picture survey() {
-        return pictures.apply(Loads.collect(broker, broker.quorum().image()));
+    private BalanceInput survey() {
+        return inputs.apply(Loads.collect(broker, broker.quorum().image()));
     }
 
     /** Notes the moves that have ended, begins those that the budget allows, and returns the state after that. */
     BalanceReport run() throws ExecutionException, InterruptedException {
-        Picture picture = survey();
-        if (!picture.image().has(FeatureLevels.Feature.BALANCING)) {
-            return Reporter.report(picture, Planner.plan(picture), voters(), LISTED_IN_STATUS);
+        BalanceInput input = survey();
+        if (!input.image().has(FeatureLevels.Feature.BALANCING)) {
+            return Reporter.report(input, Planner.plan(input), voters(), LISTED_IN_STATUS);
         }
-        Optional<MetadataCommand.EndMoves> ends = moveWatch.look(picture);
+        Optional<MetadataCommand.EndMoves> ends = moveWatch.look(input);
         if (ends.isPresent()) {
             propose(ends.get());
             // The figures of the disks have to be newer than the end of each move that no longer counts as incoming.
-            picture = survey();
+            input = survey();
         }
-        Plan plan = Planner.plan(picture);
+        Plan plan = Planner.plan(input);
         logBlocks(plan);
-        List<Plan.Step> begun = MoveBudget.select(picture, plan);
+        List<Plan.Step> begun = MoveBudget.select(input, plan);
         if (!begun.isEmpty()) {
-            begin(picture, begun, plan);
+            begin(input, begun, plan);
         }
-        for (MetadataCommand conclusion : Conclusions.of(picture, plan, voters())) {
+        for (MetadataCommand conclusion : Conclusions.of(input, plan, voters())) {
             LOG.info("{}", conclusion);
             propose(conclusion);
         }
-        Picture after = pictures.apply(picture.loads());
+        BalanceInput after = inputs.apply(input.loads());
         boolean hasOtherNodes =
-                !after.image().nodes().keySet().equals(picture.image().nodes().keySet());
+                !after.image().nodes().keySet().equals(input.image().nodes().keySet());
         Plan rest = hasOtherNodes ? Planner.plan(after) : plan.withoutBegun(after);
         return Reporter.report(after, rest, voters(), LISTED_IN_STATUS);
     }
@@ -125,7 +125,7 @@ final class Rounds {
         blocked = now;
     }
 
-    private void begin(Picture picture, List<Plan.Step> steps, Plan plan)
+    private void begin(BalanceInput input, List<Plan.Step> steps, Plan plan)
             throws ExecutionException, InterruptedException {
         LOG.info(
                 "starting {} of {} ({} to copy in total): {}",
@@ -135,8 +135,8 @@ final class Rounds {
                 Words.some(steps.stream().map(step -> describe(step.move())).toList()));
         List<Move> moves = steps.stream().map(Plan.Step::move).toList();
         for (Map.Entry<Move.Directory, List<Move>> disk :
-                IncomingDisks.choose(picture, moves).entrySet()) {
-            place(picture.image(), disk.getValue(), disk.getKey());
+                IncomingDisks.choose(input, moves).entrySet()) {
+            place(input.image(), disk.getValue(), disk.getKey());
         }
         propose(new MetadataCommand.StartMoves(
                 steps.stream().map(Plan.Step::planned).toList()));
@@ -183,8 +183,8 @@ final class Rounds {
 
     /** Returns what would move if an operator asked for all goals now. */
     BalanceReport plan() throws ExecutionException {
-        Picture present = survey();
-        Picture asked = present.with(present.image(), true);
+        BalanceInput present = survey();
+        BalanceInput asked = present.with(present.image(), true);
         return Reporter.report(asked, Planner.plan(asked), voters(), LISTED_IN_PLAN);
     }
 
@@ -205,7 +205,7 @@ final class Rounds {
                 }
             }
         }
-        return Reporter.report(accepted.picture(), accepted.plan(), voters, LISTED_IN_PLAN);
+        return Reporter.report(accepted.input(), accepted.plan(), voters, LISTED_IN_PLAN);
     }
 
     CommandResult propose(MetadataCommand command) throws ExecutionException, InterruptedException {

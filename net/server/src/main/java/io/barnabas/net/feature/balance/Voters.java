@@ -3,7 +3,7 @@ package io.barnabas.net.feature.balance;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.rules.CommandResult;
 import io.barnabas.net.Causes;
-import io.barnabas.net.feature.balance.rules.Picture;
+import io.barnabas.net.feature.balance.rules.BalanceInput;
 import io.barnabas.net.feature.balance.rules.VoterRule;
 import java.util.Optional;
 import java.util.Set;
@@ -32,8 +32,8 @@ final class Voters {
     }
 
     /** Begins the next change, if there is one. Does not wait for it. */
-    void look(Picture picture, Set<Integer> voters) {
-        VoterRule.next(picture, voters).ifPresent(this::begin);
+    void look(BalanceInput input, Set<Integer> voters) {
+        VoterRule.next(input, voters).ifPresent(this::begin);
     }
 
     private void begin(VoterRule.Change next) {

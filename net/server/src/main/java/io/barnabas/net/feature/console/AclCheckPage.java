@@ -36,22 +36,22 @@ public final class AclCheckPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException {
-        if (!visit.method().equals(HttpMethod.POST)) {
+    public Reply answer(PageRequest request) throws RefusedException {
+        if (!request.method().equals(HttpMethod.POST)) {
             throw new RefusedException(405, "POST a JSON object with the lists of ACLs to 'add' and to 'remove'");
         }
-        if (!control.of(visit.principal(), visit.remote()).allowsCluster(Operation.ALTER)) {
-            throw new RefusedException(403, visit.principal() + " may not alter the cluster");
+        if (!control.of(request.principal(), request.remote()).allowsCluster(Operation.ALTER)) {
+            throw new RefusedException(403, request.principal() + " may not alter the cluster");
         }
-        JsonNode change = visit.json();
+        JsonNode change = request.json();
         Access after = control.after(
                         rules(change.path("add"), acl -> AclBindings.validationErrorAsNew(acl, control::isSchedule)),
                         rules(change.path("remove"), AclBindings::validationError))
-                .of(visit.principal(), visit.remote())
+                .of(request.principal(), request.remote())
                 .quietly();
         return Reply.json(JsonNodeFactory.instance
                 .objectNode()
-                .put("user", visit.principal().substring(visit.principal().indexOf(':') + 1))
+                .put("user", request.principal().substring(request.principal().indexOf(':') + 1))
                 .put("locksOut", !after.allowsCluster(Operation.ALTER) || !after.allowsCluster(Operation.DESCRIBE))
                 .toString());
     }

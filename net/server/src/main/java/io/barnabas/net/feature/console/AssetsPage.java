@@ -22,14 +22,14 @@ public final class AssetsPage implements Page {
             "txt", "text/plain; charset=utf-8");
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException {
-        String path = visit.path().equals("/") ? "/index.html" : visit.path();
+    public Reply answer(PageRequest request) throws RefusedException, IOException {
+        String path = request.path().equals("/") ? "/index.html" : request.path();
         if (path.contains("..")) {
-            throw new RefusedException(404, "there is nothing at " + visit.path());
+            throw new RefusedException(404, "there is nothing at " + request.path());
         }
         try (InputStream file = AssetsPage.class.getResourceAsStream(FILES + path)) {
             if (file == null) {
-                throw new RefusedException(404, "there is nothing at " + visit.path());
+                throw new RefusedException(404, "there is nothing at " + request.path());
             }
             return new Reply.Whole(200, type(path), file.readAllBytes());
         }

@@ -114,12 +114,12 @@ public final class History implements Page {
 
     /** Returns the traffic per second, by the end of each step; with {@code group=G} the lag of that group. */
     @Override
-    public synchronized Reply answer(PageRequest visit) throws RefusedException, IOException {
+    public synchronized Reply answer(PageRequest request) throws RefusedException, IOException {
         List<Moment> all = List.copyOf(moments);
-        Optional<String> group = visit.query("group");
+        Optional<String> group = request.query("group");
         if (group.isPresent()) {
-            if (!control.of(visit.principal(), visit.remote()).allowsGroup(Operation.DESCRIBE, group.get())) {
-                throw new RefusedException(403, visit.principal() + " may not describe group '" + group.get() + "'");
+            if (!control.of(request.principal(), request.remote()).allowsGroup(Operation.DESCRIBE, group.get())) {
+                throw new RefusedException(403, request.principal() + " may not describe group '" + group.get() + "'");
             }
             return Reply.json(JSON.writeValueAsString(Map.of(
                     "at",
@@ -129,8 +129,8 @@ public final class History implements Page {
                             .map(moment -> moment.lags().getOrDefault(group.get(), 0L))
                             .toList())));
         }
-        if (!control.of(visit.principal(), visit.remote()).allowsCluster(Operation.DESCRIBE)) {
-            throw new RefusedException(403, visit.principal() + " may not describe the cluster");
+        if (!control.of(request.principal(), request.remote()).allowsCluster(Operation.DESCRIBE)) {
+            throw new RefusedException(403, request.principal() + " may not describe the cluster");
         }
         List<Traffic> rates = traffic().topics().rates(_ -> true);
         Map<String, List<Long>> series = new LinkedHashMap<>();

@@ -59,48 +59,49 @@ public final class KafkaPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
-        if (!visit.method().equals(HttpMethod.POST)) {
+    public Reply answer(PageRequest httpRequest) throws RefusedException, IOException, InterruptedException {
+        if (!httpRequest.method().equals(HttpMethod.POST)) {
             throw new RefusedException(
                     405, "POST a JSON object with the fields of the request, or {} for all defaults");
         }
-        ApiKeys key = key(visit.path().substring(PATH.length()));
-        NodeInfo node = node(visit);
+        ApiKeys key = key(httpRequest.path().substring(PATH.length()));
+        NodeInfo node = node(httpRequest);
         short version = (short)
-                (visit.query("version").isPresent()
-                        ? visit.number("version", 0, 0, Short.MAX_VALUE)
-                        : newest(visit, node, key));
+                (httpRequest.query("version").isPresent()
+                        ? httpRequest.number("version", 0, 0, Short.MAX_VALUE)
+                        : newest(httpRequest, node, key));
         ApiMessage request;
         try {
-            request = read(key, version, visit);
+            request = read(key, version, httpRequest);
         } catch (RefusedException | RuntimeException e) {
             throw new RefusedException(
                     400, "not a valid " + key + " request of version " + version + ": " + e.getMessage());
         }
         if (key != ApiKeys.LIST_GROUPS) {
-            return ask(visit, node, version, request);
+            return ask(httpRequest, node, version, request);
         }
         Semaphore turn = listTurns.computeIfAbsent(node.id(), _ -> new Semaphore(1, true));
         if (!turn.tryAcquire(LIST_TURN_TIMEOUT_S, TimeUnit.SECONDS)) {
             throw new RefusedException(503, "too many requests list the groups of node " + node.id() + "; try again");
         }
         try {
-            return ask(visit, node, version, request);
+            return ask(httpRequest, node, version, request);
         } finally {
             turn.release();
         }
     }
 
-    private Reply ask(PageRequest visit, NodeInfo node, short version, ApiMessage request)
+    private Reply ask(PageRequest httpRequest, NodeInfo node, short version, ApiMessage request)
             throws RefusedException, InterruptedException {
-        return Reply.json(MessageJson.write(new Questions(broker).ask(visit, node, version, request), version)
+        return Reply.json(MessageJson.write(new Questions(broker).ask(httpRequest, node, version, request), version)
                 .toString());
     }
 
     /** Returns the newest version of an API that the node serves. */
-    private short newest(PageRequest visit, NodeInfo node, ApiKeys key) throws RefusedException, InterruptedException {
+    private short newest(PageRequest httpRequest, NodeInfo node, ApiKeys key)
+            throws RefusedException, InterruptedException {
         var served = (ApiVersionsResponseData) new Questions(broker)
-                .ask(visit, node, ApiKeys.API_VERSIONS.oldestVersion(), new ApiVersionsRequestData());
+                .ask(httpRequest, node, ApiKeys.API_VERSIONS.oldestVersion(), new ApiVersionsRequestData());
         ApiVersionsResponseData.ApiVersion api = served.apiKeys().find(key.id);
         if (api == null) {
             throw new RefusedException(404, key + " is not served here");
@@ -118,22 +119,24 @@ public final class KafkaPage implements Page {
                 404, "there is no API '" + name + "' here; names are as in ApiKeys, such as METADATA");
     }
 
-    private NodeInfo node(PageRequest visit) throws RefusedException {
-        int id = (int) visit.number("node", broker.nodeId(), Integer.MIN_VALUE, Integer.MAX_VALUE);
+    private NodeInfo node(PageRequest httpRequest) throws RefusedException {
+        int id = (int) httpRequest.number("node", broker.nodeId(), Integer.MIN_VALUE, Integer.MAX_VALUE);
         return broker.quorum().image().node(id).orElseThrow(() -> new RefusedException(404, "there is no node " + id));
     }
 
     /** Reads a request; fields that the body leaves out have their defaults. */
-    private ApiMessage read(ApiKeys key, short version, PageRequest visit) throws RefusedException {
+    private ApiMessage read(ApiKeys key, short version, PageRequest httpRequest) throws RefusedException {
         Class<? extends ApiMessage> type = key.messageType.newRequest().getClass();
-        ObjectNode object = visit.body().length == 0 ? JsonNodeFactory.instance.objectNode() : visit.json();
+        ObjectNode object = httpRequest.body().length == 0 ? JsonNodeFactory.instance.objectNode() : httpRequest.json();
         Surrogates.validationError(object.toString()).ifPresent(reason -> {
             throw new IllegalArgumentException(reason);
         });
         ApiMessage request = MessageJson.read(type, MessageJson.complete(type, object, version), version);
         // A user who may not add ACLs must not learn which topics exist.
         Predicate<String> isSchedule = topic -> control.isSchedule(topic)
-                && control.of(visit.principal(), visit.remote()).quietly().allowsCluster(Operation.ALTER);
+                && control.of(httpRequest.principal(), httpRequest.remote())
+                        .quietly()
+                        .allowsCluster(Operation.ALTER);
         ruleErrors(request, isSchedule).findFirst().ifPresent(reason -> {
             throw new IllegalArgumentException(reason);
         });

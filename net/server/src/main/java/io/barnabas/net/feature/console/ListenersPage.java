@@ -46,12 +46,12 @@ public final class ListenersPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException {
+    public Reply answer(PageRequest request) throws RefusedException, IOException {
         NodeInfo self = broker.quorum()
                 .image()
                 .node(broker.nodeId())
                 .orElseThrow(() -> new RefusedException(503, "this node has not joined the cluster yet"));
-        String user = visit.principal().substring(visit.principal().indexOf(':') + 1);
+        String user = request.principal().substring(request.principal().indexOf(':') + 1);
         Set<String> credentials =
                 logins.map(known -> known.proofs(user).keySet()).orElse(Set.of());
         List<Listener> listeners = self.listeners().stream()

@@ -14,8 +14,9 @@ public final class ManualPage implements Page {
     public static final String PATH = "/manual/";
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException {
-        String name = visit.path().equals(PATH) ? Manual.START : visit.path().substring(PATH.length());
+    public Reply answer(PageRequest request) throws RefusedException, IOException {
+        String name =
+                request.path().equals(PATH) ? Manual.START : request.path().substring(PATH.length());
         Manual manual = new Manual();
         Optional<String> moved = manual.redirect(name);
         if (moved.isPresent()) {

@@ -67,23 +67,23 @@ public final class NodePage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException {
-        if (!visit.path().equals(PATH)) {
-            throw new RefusedException(404, "there is nothing at " + visit.path());
+    public Reply answer(PageRequest request) throws RefusedException, IOException {
+        if (!request.path().equals(PATH)) {
+            throw new RefusedException(404, "there is nothing at " + request.path());
         }
-        Access access = control.of(visit.principal(), visit.remote());
+        Access access = control.of(request.principal(), request.remote());
         if (!access.allowsCluster(Operation.DESCRIBE)) {
-            throw new RefusedException(403, visit.principal() + " may not describe the cluster");
+            throw new RefusedException(403, request.principal() + " may not describe the cluster");
         }
-        int id = (int) visit.number("id", broker.nodeId(), 0, Integer.MAX_VALUE);
+        int id = (int) request.number("id", broker.nodeId(), 0, Integer.MAX_VALUE);
         MetadataImage image = broker.quorum().image();
         NodeInfo node = image.node(id).orElseThrow(() -> new RefusedException(404, "there is no node " + id));
-        String text = visit.query("topic").orElse("");
+        String text = request.query("topic").orElse("");
         NodeReplicas replicas = NodeReplicas.of(
                 image,
                 id,
                 topic -> topic.contains(text) && access.quietly().allowsTopic(Operation.DESCRIBE, topic),
-                (int) visit.number("skip", 0, 0, Integer.MAX_VALUE));
+                (int) request.number("skip", 0, 0, Integer.MAX_VALUE));
         return Reply.json(JSON.writeValueAsString(new Answer(
                 id,
                 node.listeners().stream()

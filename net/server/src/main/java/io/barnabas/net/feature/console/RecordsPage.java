@@ -71,24 +71,25 @@ public final class RecordsPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
-        if (visit.method().equals(HttpMethod.POST)) {
-            return send(visit);
+    public Reply answer(PageRequest request) throws RefusedException, IOException, InterruptedException {
+        if (request.method().equals(HttpMethod.POST)) {
+            return send(request);
         }
-        String name = visit.query("topic").orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME"));
-        Access access = control.of(visit.principal(), visit.remote());
+        String name =
+                request.query("topic").orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME"));
+        Access access = control.of(request.principal(), request.remote());
         if (!access.allowsTopic(Operation.READ, name)) {
-            throw new RefusedException(403, visit.principal() + " may not read topic '" + name + "'");
+            throw new RefusedException(403, request.principal() + " may not read topic '" + name + "'");
         }
         TopicInfo topic = topic(name);
-        RecordScan.Wanted wanted = wanted(visit);
-        String from = visit.query("from").orElse(NEWEST);
+        RecordScan.Wanted wanted = wanted(request);
+        String from = request.query("from").orElse(NEWEST);
         // With "newest" the latest records come first, and no new ones after them.
-        boolean follow = visit.flag("follow") && !from.equals(NEWEST);
+        boolean follow = request.flag("follow") && !from.equals(NEWEST);
         ReadableSchemas readable = new ReadableSchemas(schemas, access, follow);
         List<RecordScan> scans = new ArrayList<>();
         Map<Integer, String> unread = new TreeMap<>();
-        for (int partition : partitions(visit, topic)) {
+        for (int partition : partitions(request, topic)) {
             PartitionReader reader = PartitionReader.of(broker, topic, partition);
             try {
                 scans.add(new RecordScan(reader, range(reader, from), broker.recordMemory(), wanted, name, readable));
@@ -101,9 +102,10 @@ public final class RecordsPage implements Page {
             throw new RefusedException(503, unread.values().iterator().next());
         }
         // The newest records are buffered until they are sorted.
-        long limit = Math.clamp(visit.number("limit", 50), 1, from.equals(NEWEST) ? MOST : Long.MAX_VALUE);
+        long limit = Math.clamp(request.number("limit", 50), 1, from.equals(NEWEST) ? MOST : Long.MAX_VALUE);
         return new Reply.Stream("application/x-ndjson", out -> {
-            try (RecordsAnswer answer = new RecordsAnswer(quotas.new Meter(out, visit), scans, unread, largeRecords)) {
+            try (RecordsAnswer answer =
+                    new RecordsAnswer(quotas.new Meter(out, request), scans, unread, largeRecords)) {
                 if (follow) {
                     answer.follow(limit);
                 } else if (from.equals(NEWEST)) {
@@ -123,12 +125,12 @@ public final class RecordsPage implements Page {
                 .orElseThrow(() -> new RefusedException(404, "there is no topic '" + name + "'"));
     }
 
-    private static List<Integer> partitions(PageRequest visit, TopicInfo topic) throws RefusedException {
+    private static List<Integer> partitions(PageRequest request, TopicInfo topic) throws RefusedException {
         int count = topic.partitions().size();
-        if (visit.query("partition").isEmpty()) {
+        if (request.query("partition").isEmpty()) {
             return IntStream.range(0, count).boxed().toList();
         }
-        long only = visit.number("partition", 0);
+        long only = request.number("partition", 0);
         if (only < 0 || only >= count) {
             throw new RefusedException(
                     404,
@@ -138,18 +140,21 @@ public final class RecordsPage implements Page {
         return List.of((int) only);
     }
 
-    private static RecordScan.Wanted wanted(PageRequest visit) throws RefusedException {
-        Optional<String> where = visit.query("where");
+    private static RecordScan.Wanted wanted(PageRequest request) throws RefusedException {
+        Optional<String> where = request.query("where");
         try {
             return new RecordScan.Wanted(
-                    visit.query("contains").orElse(""), where.map(JsonField::of), columns(visit), visit.flag("whole"));
+                    request.query("contains").orElse(""),
+                    where.map(JsonField::of),
+                    columns(request),
+                    request.flag("whole"));
         } catch (IllegalArgumentException e) {
             throw new RefusedException(400, Causes.message(e));
         }
     }
 
-    private static List<FieldPath> columns(PageRequest visit) throws RefusedException {
-        List<FieldPath> columns = Stream.of(visit.query("columns").orElse("").split(","))
+    private static List<FieldPath> columns(PageRequest request) throws RefusedException {
+        List<FieldPath> columns = Stream.of(request.query("columns").orElse("").split(","))
                 .map(String::strip)
                 .filter(path -> !path.isEmpty())
                 .distinct()
@@ -190,12 +195,12 @@ public final class RecordsPage implements Page {
         return text.matches("-?\\d+") ? Math.max(0, Long.parseLong(text)) : ValuesPage.time(text);
     }
 
-    private Reply send(PageRequest visit) throws RefusedException, IOException, InterruptedException {
-        JsonNode json = visit.json();
+    private Reply send(PageRequest request) throws RefusedException, IOException, InterruptedException {
+        JsonNode json = request.json();
         String name = json.path("topic").asText();
-        Access access = control.of(visit.principal(), visit.remote());
+        Access access = control.of(request.principal(), request.remote());
         if (!access.allowsTopic(Operation.WRITE, name)) {
-            throw new RefusedException(403, visit.principal() + " may not write to topic '" + name + "'");
+            throw new RefusedException(403, request.principal() + " may not write to topic '" + name + "'");
         }
         TopicInfo topic = topic(name);
         RecordJson record;
@@ -220,7 +225,7 @@ public final class RecordsPage implements Page {
                         record.value(),
                         record.headers().toArray(Header[]::new)));
         long offset = Questions.await(
-                new RecordWriter(broker).write(Optional.of(Questions.visitor(visit)), topic, partition, batch));
+                new RecordWriter(broker).write(Optional.of(Questions.user(request)), topic, partition, batch));
         return Reply.json("{\"partition\":" + partition + ",\"offset\":" + offset + "}");
     }
 

@@ -33,16 +33,16 @@ public final class SettingCheckPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException {
-        TopicInfo topic = topic(visit);
-        String name = visit.query("setting").orElse("");
+    public Reply answer(PageRequest request) throws RefusedException {
+        TopicInfo topic = topic(request);
+        String name = request.query("setting").orElse("");
         Setting<?> setting = TopicConfigs.all().get(name);
         if (setting == null) {
             throw new RefusedException(400, TopicConfigs.unknown(name));
         }
         // An empty value is not the default: it is a list without items.
-        Optional<String> value = visit.query().containsKey("value")
-                ? Optional.of(visit.query("value").orElse(""))
+        Optional<String> value = request.query().containsKey("value")
+                ? Optional.of(request.query("value").orElse(""))
                 : Optional.empty();
         Optional<String> error = value.flatMap(setting::validationError);
         if (error.isPresent()) {
@@ -67,13 +67,13 @@ public final class SettingCheckPage implements Page {
         return Reply.json(answer.toString());
     }
 
-    private TopicInfo topic(PageRequest visit) throws RefusedException {
-        String name = visit.query("topic")
+    private TopicInfo topic(PageRequest request) throws RefusedException {
+        String name = request.query("topic")
                 .orElseThrow(
                         () -> new RefusedException(400, "specify the change: ?topic=NAME&setting=NAME&value=VALUE"));
-        if (!control.of(visit.principal(), visit.remote()).allowsTopic(Operation.DESCRIBE_CONFIGS, name)) {
+        if (!control.of(request.principal(), request.remote()).allowsTopic(Operation.DESCRIBE_CONFIGS, name)) {
             throw new RefusedException(
-                    403, visit.principal() + " may not describe the settings of topic '" + name + "'");
+                    403, request.principal() + " may not describe the settings of topic '" + name + "'");
         }
         return broker.quorum()
                 .image()

@@ -58,25 +58,25 @@ public final class TopicsPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, InterruptedException {
-        if (!visit.path().equals(PATH)) {
-            throw new RefusedException(404, "there is nothing at " + visit.path());
+    public Reply answer(PageRequest request) throws RefusedException, InterruptedException {
+        if (!request.path().equals(PATH)) {
+            throw new RefusedException(404, "there is nothing at " + request.path());
         }
-        if (!visit.method().equals(HttpMethod.GET)) {
+        if (!request.method().equals(HttpMethod.GET)) {
             throw new RefusedException(
                     405, "only GET is accepted here; change topics through " + KafkaPage.PATH + "API");
         }
         MetadataImage image = broker.quorum().image();
-        Selection wanted = selection(visit, image);
+        Selection wanted = selection(request, image);
         return Reply.json(ReportJson.write(
-                visit.flag(SHARE)
+                request.flag(SHARE)
                         ? meter.measure(wanted)
-                        : collect(visit, image, wanted).fields(wanted, broker.nowMs())));
+                        : collect(request, image, wanted).fields(wanted, broker.nowMs())));
     }
 
-    private Selection selection(PageRequest visit, MetadataImage image) throws RefusedException {
-        Access access = control.of(visit.principal(), visit.remote());
-        Optional<String> name = visit.query("topic");
+    private Selection selection(PageRequest request, MetadataImage image) throws RefusedException {
+        Access access = control.of(request.principal(), request.remote());
+        Optional<String> name = request.query("topic");
         if (name.isEmpty()) {
             Access quiet = access.quietly();
             List<TopicInfo> topics = image.topics().values().stream()
@@ -86,21 +86,22 @@ public final class TopicsPage implements Page {
             return new Selection(topics, 0, 0, OptionalInt.empty());
         }
         if (!access.allowsTopic(Operation.DESCRIBE, name.get())) {
-            throw new RefusedException(403, visit.principal() + " may not describe topic '" + name.get() + "'");
+            throw new RefusedException(403, request.principal() + " may not describe topic '" + name.get() + "'");
         }
         TopicInfo topic = image.topic(name.get())
                 .orElseThrow(() -> new RefusedException(404, "there is no topic '" + name.get() + "'"));
         int partitions = topic.partitions().size();
-        int first = (int) Math.min(visit.number("first", 0, 0, Integer.MAX_VALUE), partitions);
-        int count = (int) Math.min(visit.number("count", USUAL_COUNT, 0, Integer.MAX_VALUE), partitions - first);
-        int charted = (int) visit.number("partition", -1, 0, partitions - 1);
+        int first = (int) Math.min(request.number("first", 0, 0, Integer.MAX_VALUE), partitions);
+        int count = (int) Math.min(request.number("count", USUAL_COUNT, 0, Integer.MAX_VALUE), partitions - first);
+        int charted = (int) request.number("partition", -1, 0, partitions - 1);
         return new Selection(List.of(topic), first, count, charted < 0 ? OptionalInt.empty() : OptionalInt.of(charted));
     }
 
     /** Asks all live nodes at the same time. A node of an earlier release does not know the page, and counts as silent. */
-    private ClusterUsage collect(PageRequest visit, MetadataImage image, Selection wanted) throws InterruptedException {
+    private ClusterUsage collect(PageRequest request, MetadataImage image, Selection wanted)
+            throws InterruptedException {
         PageQuestion question =
-                OtherNodes.question(visit).toBuilder().putQuery(SHARE, "1").build();
+                OtherNodes.question(request).toBuilder().putQuery(SHARE, "1").build();
         Map<Integer, CompletableFuture<PageAnswer>> asked = new TreeMap<>();
         for (NodeInfo node : image.nodes().values()) {
             if (node.id() != broker.nodeId() && !node.fenced()) {

@@ -21,17 +21,17 @@ public final class ValuesPage implements Page {
     public static final String PATH = "/api/v1/values";
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException {
-        Optional<String> setting = visit.query("setting");
-        Optional<String> time = visit.query("time");
-        Optional<String> quota = visit.query("quota");
-        Optional<String> user = visit.query("user");
+    public Reply answer(PageRequest request) throws RefusedException {
+        Optional<String> setting = request.query("setting");
+        Optional<String> time = request.query("time");
+        Optional<String> quota = request.query("quota");
+        Optional<String> user = request.query("user");
         if (Stream.of(setting, time, quota, user).filter(Optional::isPresent).count() != 1) {
             throw new RefusedException(
                     400,
                     "specify what to convert: ?setting=NAME&text=VALUE, ?quota=NAME&text=VALUE, ?user=NAME or ?time=TEXT");
         }
-        String text = visit.query("text").orElse("");
+        String text = request.query("text").orElse("");
         String value;
         try {
             if (time.isPresent()) {

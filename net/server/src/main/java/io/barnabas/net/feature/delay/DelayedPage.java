@@ -33,11 +33,11 @@ public final class DelayedPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
+    public Reply answer(PageRequest request) throws RefusedException, IOException, InterruptedException {
         String topic =
-                visit.query("topic").orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME"));
-        if (!control.of(visit.principal(), visit.remote()).allowsTopic(Operation.DESCRIBE, topic)) {
-            throw new RefusedException(403, visit.principal() + " may not describe topic " + topic);
+                request.query("topic").orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME"));
+        if (!control.of(request.principal(), request.remote()).allowsTopic(Operation.DESCRIBE, topic)) {
+            throw new RefusedException(403, request.principal() + " may not describe topic " + topic);
         }
         MetadataImage image = broker.quorum().image();
         if (image.readableTopic(topic).isEmpty()) {
@@ -47,19 +47,19 @@ public final class DelayedPage implements Page {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put("scheduleTopic", schedule.map(TopicInfo::name).orElse(null));
-        ScheduleMessages.Page page = schedule.isPresent() ? ask(visit, image, schedule.get()) : null;
+        ScheduleMessages.Page page = schedule.isPresent() ? ask(request, image, schedule.get()) : null;
         return Reply.json(json.put("waiting", page == null ? 0 : page.waiting())
                 .put("refused", page == null ? 0 : page.refused())
                 .toString());
     }
 
-    private ScheduleMessages.Page ask(PageRequest visit, MetadataImage image, TopicInfo schedule)
+    private ScheduleMessages.Page ask(PageRequest request, MetadataImage image, TopicInfo schedule)
             throws RefusedException, IOException, InterruptedException {
         NodeInfo leader = image.node(broker.leaderOf(schedule.id(), 0).leader())
                 .orElseThrow(() -> new RefusedException(503, "topic " + schedule.name() + " currently has no leader"));
         return new Questions(broker)
                 .ask(
-                        visit,
+                        request,
                         leader,
                         AdminApis.WAITING_RECORDS,
                         new ScheduleMessages.Request(schedule.name(), new ScheduleMessages.Query(null, null, 0)));

@@ -46,7 +46,7 @@ final class BatchScanner {
     private final long deadlineNs;
     private final LongUnaryOperator quota;
     private final Semaphore turns;
-    private final DecompressionBudget unpacking;
+    private final DecompressionBudget decompression;
     private final RecordMatcher matcher;
     private ByteBuffer chunk = ByteBuffer.allocate(0);
 
@@ -62,7 +62,7 @@ final class BatchScanner {
         /** Reports the marker that ends a transaction. */
         default void transactionEnded(long producerId, boolean isAborted) {}
 
-        /** Reports a batch that is left out because it is damaged, or too large to unpack. */
+        /** Reports a batch that is left out because it is damaged, or too large to decompress. */
         void unreadable(long offset, String reason);
     }
 
@@ -76,12 +76,12 @@ final class BatchScanner {
             long deadlineNs,
             LongUnaryOperator quota,
             Semaphore turns,
-            DecompressionBudget unpacking,
+            DecompressionBudget decompression,
             RecordMatcher matcher) {
         this.deadlineNs = deadlineNs;
         this.quota = quota;
         this.turns = turns;
-        this.unpacking = unpacking;
+        this.decompression = decompression;
         this.matcher = matcher;
         this.throttleMs = quota.applyAsLong(0);
     }
@@ -180,7 +180,7 @@ final class BatchScanner {
             return;
         }
         try {
-            unpacking.read(bytes, batch, records -> {
+            decompression.read(bytes, batch, records -> {
                 while (records.next() && records.offset() < below) {
                     Match match = records.offset() < from
                             ? null

@@ -37,11 +37,12 @@ public record FindPage(Broker broker, AccessControl control, SchemaRegistry sche
     public static final String PATH = "/api/v1/find";
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
-        FindRequest request = request(visit);
-        Findings findings = new Questions(broker).ask(visit, AdminApis.FIND, new FindQuestion(request, null));
-        RecordDecoder decoder =
-                new ReadableSchemas(schemas, control.of(visit.principal(), visit.remote()), false).decoder();
+    public Reply answer(PageRequest httpRequest) throws RefusedException, IOException, InterruptedException {
+        FindRequest request = request(httpRequest);
+        Findings findings = new Questions(broker).ask(httpRequest, AdminApis.FIND, new FindQuestion(request, null));
+        RecordDecoder decoder = new ReadableSchemas(
+                        schemas, control.of(httpRequest.principal(), httpRequest.remote()), false)
+                .decoder();
         // Decoded records may be many times as large as those that were read, so each is sent by itself.
         return new Reply.Stream("application/x-ndjson", out -> {
             RecordsAnswer lines = new RecordsAnswer(out);
@@ -53,24 +54,26 @@ public record FindPage(Broker broker, AccessControl control, SchemaRegistry sche
         });
     }
 
-    private static FindRequest request(PageRequest visit) throws RefusedException {
-        Optional<String> since = visit.query("since");
-        Optional<String> until = visit.query("until");
+    private static FindRequest request(PageRequest httpRequest) throws RefusedException {
+        Optional<String> since = httpRequest.query("since");
+        Optional<String> until = httpRequest.query("until");
         try {
             return new FindRequest(
-                    visit.query("topic").orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME")),
-                    visit.query("key").orElse(null),
-                    visit.query("keyFormat").map(KeyFormat::named).orElse(KeyFormat.AUTO),
-                    visit.query().getOrDefault("header", List.of()).stream()
+                    httpRequest
+                            .query("topic")
+                            .orElseThrow(() -> new RefusedException(400, "specify a topic: ?topic=NAME")),
+                    httpRequest.query("key").orElse(null),
+                    httpRequest.query("keyFormat").map(KeyFormat::named).orElse(KeyFormat.AUTO),
+                    httpRequest.query().getOrDefault("header", List.of()).stream()
                             .map(BytesText::header)
                             .map(header -> new Match.Header(header.key(), header.value()))
                             .toList(),
                     since.isPresent() ? ValuesPage.time(since.get()) : Long.MIN_VALUE,
                     until.isPresent() ? ValuesPage.time(until.get()) : Long.MAX_VALUE,
                     new FindRequest.Options(
-                            (int) visit.number("limit", FindRequest.DEFAULT_LIMIT, 1, FindRequest.MAX_LIMIT),
-                            visit.number("timeoutMs", FindRequest.DEFAULT_TIMEOUT.toMillis()),
-                            visit.query("continue").orElse(null),
+                            (int) httpRequest.number("limit", FindRequest.DEFAULT_LIMIT, 1, FindRequest.MAX_LIMIT),
+                            httpRequest.number("timeoutMs", FindRequest.DEFAULT_TIMEOUT.toMillis()),
+                            httpRequest.query("continue").orElse(null),
                             false));
         } catch (IllegalArgumentException e) {
             throw new RefusedException(400, Causes.message(e));

@@ -10,7 +10,7 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.Peers.Visitor;
+import io.barnabas.net.broker.Peers.ForwardedUser;
 import io.barnabas.net.broker.admin.AdminHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.security.quota.ClientQuotas;
@@ -55,11 +55,11 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
     private final LeaderSearches searches;
     private final Semaphore merges = new Semaphore(MAX_MERGES);
 
-    public FindRequests(Broker broker, SchemaRegistry schemas, DecompressionBudget unpacking, ClientQuotas quotas) {
+    public FindRequests(Broker broker, SchemaRegistry schemas, DecompressionBudget decompression, ClientQuotas quotas) {
         this.broker = broker;
         this.metadata = new CurrentMetadata(broker.quorum());
         this.keys = new SearchedKeys(schemas);
-        this.searches = new LeaderSearches(broker, metadata, unpacking, quotas);
+        this.searches = new LeaderSearches(broker, metadata, decompression, quotas);
     }
 
     @Override
@@ -153,8 +153,8 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
         positions.forEach((partition, below) -> byLeader.computeIfAbsent(
                         broker.leaderOf(topic.id(), partition).leader(), _ -> new TreeMap<>())
                 .put(partition, below));
-        Visitor visitor =
-                new Visitor(context.login().principal(), context.remote().getAddress());
+        ForwardedUser user =
+                new ForwardedUser(context.login().principal(), context.remote().getAddress());
         // Each answer is merged when it arrives, so that a search holds only one while it waits for a slow leader.
         AtomicReference<Findings> all = new AtomicReference<>(Findings.NONE);
         BinaryOperator<Findings> merge =
@@ -162,8 +162,7 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
         try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
             byLeader.entrySet().stream()
                     .map(led -> CompletableFuture.runAsync(
-                            () -> all.accumulateAndGet(
-                                    ask(led.getKey(), led.getValue(), visitor, request, part), merge),
+                            () -> all.accumulateAndGet(ask(led.getKey(), led.getValue(), user, request, part), merge),
                             askers))
                     .toList()
                     .forEach(CompletableFuture::join);
@@ -172,7 +171,7 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
     }
 
     /** Asks a leader to search its partitions, and waits for the findings. */
-    private Findings ask(int leader, Map<Integer, Long> led, Visitor visitor, FindRequest request, LeaderPart part) {
+    private Findings ask(int leader, Map<Integer, Long> led, ForwardedUser user, FindRequest request, LeaderPart part) {
         Optional<NodeInfo> node = broker.quorum().image().node(leader);
         if (node.isEmpty()) {
             return Findings.failed(led, Reason.NO_LEADER, "the partition currently has no leader");
@@ -181,7 +180,7 @@ public final class FindRequests implements AdminHandler<FindQuestion, Findings> 
         Duration timeout = GRACE.plusMillis(request.options().timeoutMs());
         try {
             return broker.peers()
-                    .ask(node.get(), visitor, AdminApis.FIND, question, timeout)
+                    .ask(node.get(), user, AdminApis.FIND, question, timeout)
                     .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         } catch (CompletionException e) {

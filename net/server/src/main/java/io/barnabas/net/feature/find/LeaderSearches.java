@@ -30,7 +30,7 @@ final class LeaderSearches {
 
     private final Broker broker;
     private final CurrentMetadata metadata;
-    private final DecompressionBudget unpacking;
+    private final DecompressionBudget decompression;
     private final ClientQuotas quotas;
     private final Semaphore turns =
             new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 4), true);
@@ -44,10 +44,10 @@ final class LeaderSearches {
             new ArrayBlockingQueue<>(MAX_WAITING),
             Thread.ofPlatform().daemon().name("find-", 0).factory());
 
-    LeaderSearches(Broker broker, CurrentMetadata metadata, DecompressionBudget unpacking, ClientQuotas quotas) {
+    LeaderSearches(Broker broker, CurrentMetadata metadata, DecompressionBudget decompression, ClientQuotas quotas) {
         this.broker = broker;
         this.metadata = metadata;
-        this.unpacking = unpacking;
+        this.decompression = decompression;
         this.quotas = quotas;
         threads.allowCoreThreadTimeOut(true);
     }
@@ -60,7 +60,7 @@ final class LeaderSearches {
                         + TimeUnit.MILLISECONDS.toNanos(request.options().timeoutMs()),
                 bytes -> quotas.use(QuotaKey.CONSUMED, principal, part.clientId(), (double) bytes),
                 turns,
-                unpacking,
+                decompression,
                 new RecordMatcher(request, part.keys()));
         try {
             return CompletableFuture.supplyAsync(() -> run(topicId, positions, request, part, scanner), threads);

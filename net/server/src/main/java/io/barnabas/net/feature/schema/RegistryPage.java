@@ -55,21 +55,21 @@ public final class RegistryPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws InterruptedException {
+    public Reply answer(PageRequest request) throws InterruptedException {
         // Some clients take only the type that they have asked for.
-        String type = visit.accept().contains(PLAIN_TYPE) && !visit.accept().contains(TYPE) ? PLAIN_TYPE : TYPE;
+        String type = request.accept().contains(PLAIN_TYPE) && !request.accept().contains(TYPE) ? PLAIN_TYPE : TYPE;
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             // A node that was paused past the deadline still asks the leader once more.
             boolean isLast = System.nanoTime() - deadline > 0;
             try {
-                return switch (attempt(visit, isLast)) {
+                return switch (attempt(request, isLast)) {
                     case SchemaRegistry.Outcome.Answered(RegistryApi.Response done) ->
                         reply(done.status(), type, done.body());
-                    case SchemaRegistry.Outcome.Elsewhere(NodeInfo leader) -> forward(visit, leader, type);
+                    case SchemaRegistry.Outcome.Elsewhere(NodeInfo leader) -> forward(request, leader, type);
                 };
             } catch (RegistryException e) {
-                if (!isToRepeat(visit, e.error()) || isLast) {
+                if (!isToRepeat(request, e.error()) || isLast) {
                     return reply(e.error().status(), type, e.json().toString());
                 }
             }
@@ -78,19 +78,19 @@ public final class RegistryPage implements Page {
     }
 
     /** A deletion that may have happened is not repeated: that of the latest version would take the next one. */
-    private static boolean isToRepeat(PageRequest visit, RegistryError error) {
+    private static boolean isToRepeat(PageRequest request, RegistryError error) {
         return switch (error) {
             case NO_LEADER -> true;
-            case TIMED_OUT, FORWARDING_FAILED -> !visit.method().equals(HttpMethod.DELETE);
+            case TIMED_OUT, FORWARDING_FAILED -> !request.method().equals(HttpMethod.DELETE);
             default -> false;
         };
     }
 
-    private Reply forward(PageRequest visit, NodeInfo leader, String type) throws InterruptedException {
+    private Reply forward(PageRequest request, NodeInfo leader, String type) throws InterruptedException {
         PageAnswer answer;
         try {
             answer = broker.peers()
-                    .ask(leader, OtherNodes.whole(visit), FORWARD_TIMEOUT)
+                    .ask(leader, OtherNodes.whole(request), FORWARD_TIMEOUT)
                     .get();
         } catch (ExecutionException e) {
             throw RegistryError.FORWARDING_FAILED.because(
@@ -112,9 +112,9 @@ public final class RegistryPage implements Page {
 
     /** Answers a request that another node forwards; that node tries again if need be. */
     @Override
-    public Reply answerForwarded(PageRequest visit) throws InterruptedException {
+    public Reply answerForwarded(PageRequest request) throws InterruptedException {
         try {
-            return attempt(visit, false) instanceof SchemaRegistry.Outcome.Answered(RegistryApi.Response done)
+            return attempt(request, false) instanceof SchemaRegistry.Outcome.Answered(RegistryApi.Response done)
                     ? reply(done.status(), TYPE, done.body())
                     : reply(MISDIRECTED, TYPE, "Node " + broker.nodeId() + " no longer leads _schemas.");
         } catch (RegistryException e) {
@@ -126,30 +126,30 @@ public final class RegistryPage implements Page {
         }
     }
 
-    private SchemaRegistry.Outcome attempt(PageRequest visit, boolean isLast) throws InterruptedException {
+    private SchemaRegistry.Outcome attempt(PageRequest request, boolean isLast) throws InterruptedException {
         // Subjects may have slashes, so the path is split before it is decoded.
         List<String> path = Stream.of(
-                        new QueryStringDecoder(visit.uri()).rawPath().split("/", -1))
+                        new QueryStringDecoder(request.uri()).rawPath().split("/", -1))
                 .filter(segment -> !segment.isEmpty())
                 .skip(1)
                 .map(segment -> new QueryStringDecoder(segment).path())
                 .toList();
         SchemaRegistry.Outcome outcome = registry.attempt(
                 new RegistryApi.Request(
-                        visit.method().name(),
+                        request.method().name(),
                         path,
-                        visit.query(),
-                        UnsafeByteOperations.unsafeWrap(visit.body()),
-                        SchemaRegistry.rights(control.of(visit.principal(), visit.remote()))),
+                        request.query(),
+                        UnsafeByteOperations.unsafeWrap(request.body()),
+                        SchemaRegistry.rights(control.of(request.principal(), request.remote()))),
                 isLast);
         if (outcome instanceof SchemaRegistry.Outcome.Answered(RegistryApi.Response done)
                 && !done.changes().isEmpty()) {
             CHANGES.info(
                     "{} from {}: {} {}",
-                    visit.principal(),
-                    visit.remote().getAddress().getHostAddress(),
-                    visit.method(),
-                    visit.uri());
+                    request.principal(),
+                    request.remote().getAddress().getHostAddress(),
+                    request.method(),
+                    request.uri());
         }
         return outcome;
     }

@@ -31,11 +31,12 @@ public final class SchemaChangesPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
-        String subject = visit.query("subject").orElse("");
-        SchemaId from = id(visit, "from");
-        SchemaId to = id(visit, "to");
-        ReadableSchemas schemas = new ReadableSchemas(registry, control.of(visit.principal(), visit.remote()), false);
+    public Reply answer(PageRequest request) throws RefusedException, IOException, InterruptedException {
+        String subject = request.query("subject").orElse("");
+        SchemaId from = id(request, "from");
+        SchemaId to = id(request, "to");
+        ReadableSchemas schemas =
+                new ReadableSchemas(registry, control.of(request.principal(), request.remote()), false);
         comparing.acquire();
         try {
             return Reply.json(JSON.writeValueAsString(
@@ -47,8 +48,8 @@ public final class SchemaChangesPage implements Page {
         }
     }
 
-    private static SchemaId id(PageRequest visit, String name) throws RefusedException {
-        long id = visit.number(name, -1);
+    private static SchemaId id(PageRequest request, String name) throws RefusedException {
+        long id = request.number(name, -1);
         if (id < 0 || id > Integer.MAX_VALUE) {
             throw new RefusedException(400, "specify the schemas by their ids: ?from=ID&to=ID");
         }

@@ -29,9 +29,9 @@ public final class ClientsPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException {
-        if (!control.of(visit.principal(), visit.remote()).allowsCluster(Operation.DESCRIBE)) {
-            throw new RefusedException(403, visit.principal() + " may not describe the cluster");
+    public Reply answer(PageRequest request) throws RefusedException, IOException {
+        if (!control.of(request.principal(), request.remote()).allowsCluster(Operation.DESCRIBE)) {
+            throw new RefusedException(403, request.principal() + " may not describe the cluster");
         }
         List<Map<String, Object>> clients = new ArrayList<>();
         reports.recent().forEach((id, report) -> {

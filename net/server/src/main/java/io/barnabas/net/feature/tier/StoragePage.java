@@ -51,11 +51,11 @@ public final class StoragePage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
-        if (!control.of(visit.principal(), visit.remote()).allowsCluster(Operation.DESCRIBE)) {
-            throw new RefusedException(403, visit.principal() + " may not describe the cluster");
+    public Reply answer(PageRequest httpRequest) throws RefusedException, IOException, InterruptedException {
+        if (!control.of(httpRequest.principal(), httpRequest.remote()).allowsCluster(Operation.DESCRIBE)) {
+            throw new RefusedException(403, httpRequest.principal() + " may not describe the cluster");
         }
-        Optional<String> topic = visit.query("topic");
+        Optional<String> topic = httpRequest.query("topic");
         DescribeLogDirsRequestData request = request(topic);
         Optional<String> url = conditions.now().map(StorageCondition::url);
         Map<Integer, CompletableFuture<ApiMessage>> asked = new TreeMap<>();

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * What a recovery of the quorum would do. Partitions are named as in {@code orders:0}.
+ * The planned effects of a recovery of the quorum. Partitions are named as in {@code orders:0}.
  *
  * @param lastIndex the last entry of the metadata log that survives
  * @param featureLevel the cluster's level before the recovery

@@ -13,7 +13,7 @@ import io.barnabas.net.frame.FrameMemory;
  * @param clients requests until they are answered and their batches stored, and long answers until they have been sent
  * @param nodes batches from the leaders of other nodes until they are stored
  * @param quorum messages of the metadata quorum
- * @param unpacking decompression of batches whose records the node reads
+ * @param decompression decompression of batches whose records the node reads
  * @param producers the state of idempotent producers
  * @param records records that the node reads and writes itself
  */
@@ -22,7 +22,7 @@ public record NodeMemory(
         FrameMemory clients,
         FrameMemory nodes,
         FrameMemory quorum,
-        MemoryShare unpacking,
+        MemoryShare decompression,
         ProducerMemory producers,
         RecordMemory records) {
 
@@ -42,16 +42,16 @@ public record NodeMemory(
         long forFrames = Math.min(heap, direct);
         long forClients = (long) (forFrames * FOR_CLIENTS);
         int largestBatch = RaftSettings.largestPartitionFrame(config);
-        MemoryShare unpacking = new MemoryShare("unpacking", (long) (heap * FOR_UNPACKING));
+        MemoryShare decompression = new MemoryShare("unpacking", (long) (heap * FOR_UNPACKING));
         return new NodeMemory(
                 heap,
                 new FrameMemory("clients", forClients, largestBatch),
                 new FrameMemory("other nodes", (long) (forFrames * FOR_NODES), largestBatch),
                 new FrameMemory(
                         "the metadata quorum", (long) (forFrames * FOR_QUORUM), RaftSettings.LARGEST_METADATA_FRAME),
-                unpacking,
+                decompression,
                 new ProducerMemory(ProducerMemory.entriesIn((long) (heap * FOR_PRODUCERS))),
-                RecordMemory.of(heap, new DecompressionBudget(unpacking)));
+                RecordMemory.of(heap, new DecompressionBudget(decompression)));
     }
 
     /**
@@ -68,7 +68,7 @@ public record NodeMemory(
         return "heap " + megabytes(heap) + ": " + megabytes(clients.size()) + " for clients (largest request: "
                 + megabytes(clients.largestFrame()) + "), " + megabytes(nodes.size())
                 + " for batches from other nodes, " + megabytes(quorum.size()) + " for the metadata quorum, "
-                + megabytes(unpacking.size()) + " for decompression, " + megabytes(records.size())
+                + megabytes(decompression.size()) + " for decompression, " + megabytes(records.size())
                 + " for records that the node handles itself, the rest for metadata, caches and code";
     }
 

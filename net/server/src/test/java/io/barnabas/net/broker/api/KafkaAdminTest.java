@@ -284,7 +284,7 @@ class KafkaAdminTest {
     }
 
     @Test
-    void whatThisClusterHasNotIsToldPlainly() throws Exception {
+    void unsupportedFeaturesAreReportedClearly() throws Exception {
         assertThat(admin.describeClientQuotas(ClientQuotaFilter.all())
                         .entities()
                         .get())

@@ -21,7 +21,7 @@ class MessageJsonTest {
     }
 
     @Test
-    void whatHasADefaultMayBeLeftOut() throws Exception {
+    void fieldsWithADefaultMayBeOmitted() throws Exception {
         var partition = read("{\"partitionIndex\": 2, \"committedOffset\": 7}")
                 .topics()
                 .getFirst()

@@ -49,7 +49,7 @@ class RequestMeterTest {
     }
 
     @Test
-    void whatWouldBecomeTooMuchIsNotRead() {
+    void inputThatWouldExceedTheLimitIsNotRead() {
         RequestMeter meter = new RequestMeter(bytes(names(100_000), 9), MEGABYTE, false);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new MetadataRequestData().read(meter, (short) 9))

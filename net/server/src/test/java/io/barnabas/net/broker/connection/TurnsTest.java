@@ -51,7 +51,7 @@ class TurnsTest {
     }
 
     @Test
-    void whatComesBehindALongRequestWaitsForItsTurn() {
+    void requestsBehindALongRequestWaitForTheirTurn() {
         assertThat(turns.isFreeFor(request(false))).isTrue();
         assertThat(turns.isFreeFor(request(true))).isFalse();
 
@@ -70,7 +70,7 @@ class TurnsTest {
     }
 
     @Test
-    void whatIsCancelledBeforeItsTurnIsNotHandled() {
+    void aRequestCancelledBeforeItsTurnIsNotHandled() {
         take("long", true);
         take("short", false).cancel(false);
         letOthersRun();

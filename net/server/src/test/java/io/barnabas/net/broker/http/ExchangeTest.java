@@ -56,8 +56,8 @@ class ExchangeTest {
         }
 
         @Override
-        public Reply answer(PageRequest visit) throws RefusedException, InterruptedException {
-            return switch (visit.path()) {
+        public Reply answer(PageRequest request) throws RefusedException, InterruptedException {
+            return switch (request.path()) {
                 case "/slow" -> {
                     boolean overtaken = other.await(200, TimeUnit.MILLISECONDS);
                     yield Reply.text(200, overtaken ? "overtaken" : "slow");
@@ -77,7 +77,8 @@ class ExchangeTest {
                     other.countDown();
                     yield Reply.text(
                             200,
-                            visit.path() + visit.query("contains").orElse("").length());
+                            request.path()
+                                    + request.query("contains").orElse("").length());
                 }
             };
         }
@@ -103,7 +104,7 @@ class ExchangeTest {
     }
 
     @Test
-    void whatCannotBeReadIsCalledByItsName() throws IOException {
+    void unreadableInputIsNamedInTheError() throws IOException {
         listener.show(new Echo());
         assertThat(answers(get("/?contains=" + "x".repeat(50_000), "1.1", "Connection: close\r\n")))
                 .endsWith("/50000\n");

@@ -81,7 +81,7 @@ class RouterTest {
     @TempDir
     private Path directory;
 
-    private final HttpClient visitor = HttpClient.newHttpClient();
+    private final HttpClient user = HttpClient.newHttpClient();
     private FakeBroker broker;
     private ServedBroker served;
 
@@ -102,7 +102,7 @@ class RouterTest {
 
     @AfterEach
     void stop() {
-        visitor.close();
+        user.close();
         served.close();
     }
 
@@ -137,7 +137,7 @@ class RouterTest {
         if (headers.length > 0) {
             request.headers(headers);
         }
-        return visitor.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        return user.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
     @Test
@@ -420,7 +420,7 @@ class RouterTest {
                     .POST(HttpRequest.BodyPublishers.ofString(
                             "{\"topic\":\"orders\",\"value\":\"1\",\"encodeValue\":{\"subject\":\"orders-value\"}}"))
                     .build();
-            assertThat(visitor.send(write, HttpResponse.BodyHandlers.ofString()).body())
+            assertThat(user.send(write, HttpResponse.BodyHandlers.ofString()).body())
                     .contains("may not write to topic 'orders'");
             users.remove("anna");
             assertThat(get(site, "/api/v1/records?topic=orders", "Authorization", anna)

@@ -12,7 +12,7 @@ class BytesTextTest {
     }
 
     @Test
-    void whatIsShownIsReadBack() {
+    void printedValuesAreParsedBack() {
         for (byte[] bytes : new byte[][] {
             {}, {(byte) 0xFF, 0, 1}, bytes("Zürich"), bytes("base64:aGVsbG8="), bytes("base64: is a code")
         }) {

@@ -70,7 +70,7 @@ class RecordSearchTest {
     }
 
     @Test
-    void whatCannotBeHeldEndsTheNewestWithoutGaps() throws IOException {
+    void theMemoryLimitEndsTheNewestRecordsWithoutGaps() throws IOException {
         new RecordSearch<>(logs(), 100_000, 50, times::add).newest();
         assertThat(times).containsExactlyElementsOf(inOrder().reversed().subList(0, 50));
     }

@@ -54,7 +54,7 @@ class TimeTextTest {
     }
 
     @Test
-    void whatIsNoneOrCouldBeTwoIsRefused() {
+    void invalidOrAmbiguousInputIsRefused() {
         for (String text : List.of(
                 "",
                 "soon",

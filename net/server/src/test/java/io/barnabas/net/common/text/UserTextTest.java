@@ -68,7 +68,7 @@ class UserTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"secret", "a\\b", "a\\u0041", "p\"w", "sécret→", "a=b;c#d!", "\\", "'x'", "two words "})
-    void whatIsWrittenIsReadBackByJavaAndByKafka(String password) throws IOException {
+    void writtenTextIsReadBackByJavaAndByKafka(String password) throws IOException {
         String line = "sasl.jaas.config=some.Module required password=" + PropertiesText.quotedForJaas(password) + ";\n"
                 + "plain=" + PropertiesText.escaped(" " + password);
 

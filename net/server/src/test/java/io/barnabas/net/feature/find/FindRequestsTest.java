@@ -81,7 +81,7 @@ class FindRequestsTest {
         broker.peers(new NoPeers() {
             @Override
             public CompletableFuture<ApiMessage> ask(
-                    NodeInfo node, Visitor visitor, short version, ApiMessage request, Duration timeout) {
+                    NodeInfo node, ForwardedUser user, short version, ApiMessage request, Duration timeout) {
                 return CompletableFuture.completedFuture(ofLeader);
             }
         });

@@ -132,7 +132,7 @@ class PartitionSearchTest {
     }
 
     @Test
-    void aRecordThatUnpacksToMuchIsCutAndFillsTheAnswer() {
+    void aRecordThatDecompressesToMuchIsCutAndFillsTheAnswer() {
         append(new byte[1], "a");
         append(new byte[5 * Findings.MAX_BYTES], "a");
 

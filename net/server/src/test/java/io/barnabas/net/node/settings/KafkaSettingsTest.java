@@ -73,7 +73,7 @@ class KafkaSettingsTest {
     }
 
     @Test
-    void whatReachesOtherMachinesIsStillRefusedUntilSomebodySaysThatItMay() {
+    void aListenerForOtherMachinesIsRefusedUntilItIsAllowed() {
         assertThatThrownBy(() -> read(SERVER, Map.of())).hasMessageContaining("insecure.listeners=true");
     }
 
@@ -110,7 +110,7 @@ class KafkaSettingsTest {
     }
 
     @Test
-    void whatHasNoCounterpartIsRefusedWithTheWayOut() {
+    void unsupportedSettingsAreRefusedWithAdvice() {
         assertThat(catchThrowableOfType(
                                 InvalidNodeConfigException.class,
                                 () -> read(

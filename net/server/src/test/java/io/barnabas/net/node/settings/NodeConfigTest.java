@@ -338,7 +338,7 @@ class NodeConfigTest {
             raft.listener | 10.0.0.1:9192
             partition.raft.listener | 10.0.0.1:9193
             """)
-    void whatOtherMachinesReachMustAskWhoIsThere(String key, String value) throws Exception {
+    void listenersForOtherMachinesMustAuthenticate(String key, String value) throws Exception {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "node.id", "1",
                 "log.dirs", "data",

@@ -22,7 +22,8 @@ class NodeMemoryTest {
 
         assertThat(little.clients().size()).isCloseTo(usual.clients().size() / 4, within(8L));
         assertThat(little.nodes().size()).isCloseTo(usual.nodes().size() / 4, within(8L));
-        assertThat(little.unpacking().size()).isEqualTo(usual.unpacking().size());
+        assertThat(little.decompression().size())
+                .isEqualTo(usual.decompression().size());
     }
 
     @Test

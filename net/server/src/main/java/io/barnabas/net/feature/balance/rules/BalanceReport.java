@@ -75,7 +75,7 @@ public record BalanceReport(
     public record Node(
             int id,
             @Nullable String rack,
-            Picture.NodeState state,
+            BalanceInput.NodeState state,
             boolean voter,
             int diskPercent,
             int replicas,

@@ -15,8 +15,8 @@ public final class Conclusions {
 
     private Conclusions() {}
 
-    public static List<MetadataCommand> of(Picture picture, Plan plan, Set<Integer> voters) {
-        MetadataImage image = picture.image();
+    public static List<MetadataCommand> of(BalanceInput input, Plan plan, Set<Integer> voters) {
+        MetadataImage image = input.image();
         BalanceState state = image.balance();
         List<MetadataCommand> commands = new ArrayList<>();
         boolean hasWork = !plan.steps().isEmpty()

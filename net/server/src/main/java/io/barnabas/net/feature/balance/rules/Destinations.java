@@ -31,7 +31,7 @@ final class Destinations {
      */
     @Nullable
     Host choose(Placed partition, @Nullable Host from, double mostPercent) {
-        int wellBelow = layout.picture.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
+        int wellBelow = layout.input.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
         Host best = null;
         int bestRank = Integer.MAX_VALUE;
         double bestLoad = 0;

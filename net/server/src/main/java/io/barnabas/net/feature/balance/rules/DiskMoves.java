@@ -34,12 +34,12 @@ final class DiskMoves {
     DiskMoves(Layout layout, Obstacles obstacles) {
         this.layout = layout;
         this.obstacles = obstacles;
-        this.maxPercent = layout.picture.settings().diskMaxPercent();
+        this.maxPercent = layout.input.settings().diskMaxPercent();
     }
 
     List<Step> plan() {
         for (Host host : layout.open) {
-            NodeLoad load = layout.picture.loads().get(host.id);
+            NodeLoad load = layout.input.loads().get(host.id);
             // While replicas come or go, the figures of the volumes are about to change.
             boolean isSettled = host.incomingBytes == 0 && host.outgoingBytes == 0;
             if (load != null && load.volumes().size() > 1 && load.copies().isEmpty() && isSettled) {
@@ -55,13 +55,13 @@ final class DiskMoves {
         Comparator<Integer> byUse = Comparator.comparingDouble(volume -> percent(volumes, used, volume));
         List<NodeLoad.Replica> largestFirst = new ArrayList<>(load.replicas());
         largestFirst.sort(Comparator.comparingLong(replica -> -replica.bytes()));
-        boolean hasBegun = layout.picture.hasBegun(Reason.DISK_USE);
+        boolean hasBegun = layout.input.hasBegun(Reason.DISK_USE);
         while (true) {
             int from = IntStream.range(0, used.length).boxed().max(byUse).orElseThrow();
             int to = IntStream.range(0, used.length).boxed().min(byUse).orElseThrow();
             double gap = percent(volumes, used, from) - percent(volumes, used, to);
             boolean isFull = percent(volumes, used, from) > maxPercent && gap > Host.MARGIN_PERCENT;
-            if (!isFull && !(layout.picture.pursues(Mode.ALL) && gap > (hasBegun ? NARROW_GAP : WIDE_GAP))) {
+            if (!isFull && !(layout.input.pursues(Mode.ALL) && gap > (hasBegun ? NARROW_GAP : WIDE_GAP))) {
                 return;
             }
             NodeLoad.Volume target = volumes.get(to);
@@ -128,7 +128,7 @@ final class DiskMoves {
                         replica.bytes(),
                         Optional.of(new Move.Directory(host.id, target.directory())),
                         Move.State.UNDER_WAY,
-                        layout.picture.nowMs(),
+                        layout.input.nowMs(),
                         0);
                 steps.add(new Step(move, partition.info.members().generation(), host.id, false));
                 return replica.bytes();

@@ -18,16 +18,16 @@ public final class IncomingDisks {
     private IncomingDisks() {}
 
     /** Returns the moves by the directories for their new replicas. A node whose disks all have room chooses by itself. */
-    public static Map<Move.Directory, List<Move>> choose(Picture picture, List<Move> moves) {
+    public static Map<Move.Directory, List<Move>> choose(BalanceInput input, List<Move> moves) {
         Map<Integer, List<Move>> byNode = new HashMap<>();
         for (Move move : moves) {
             move.adding()
                     .forEach(node ->
                             byNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(move));
         }
-        int mostPercent = picture.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
+        int mostPercent = input.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
         Map<Move.Directory, List<Move>> chosen = new LinkedHashMap<>();
-        picture.loads().forEach((node, load) -> {
+        input.loads().forEach((node, load) -> {
             List<Move> incoming = byNode.getOrDefault(node, List.of());
             long bytes = incoming.stream().mapToLong(Move::bytes).sum();
             List<NodeLoad.Volume> volumes = load.volumes();

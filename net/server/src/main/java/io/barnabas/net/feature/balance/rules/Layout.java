@@ -26,7 +26,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The planner's working copy of a {@link Picture}: goals move replicas in it, and it keeps the load of each node. Moves that
+ * The planner's working copy of a {@link BalanceInput}: goals move replicas in it, and it keeps the load of each node. Moves that
  * are under way count as done.
  */
 final class Layout {
@@ -36,7 +36,7 @@ final class Layout {
 
     private static final Measure[] MEASURES = Measure.values();
 
-    final Picture picture;
+    final BalanceInput input;
     final List<Placed> partitions = new ArrayList<>();
     /** The nodes that may get replicas. */
     final List<Host> open;
@@ -52,15 +52,15 @@ final class Layout {
 
     private record Failed(UUID partitionId, int node) {}
 
-    Layout(Picture picture) {
-        this.picture = picture;
-        MetadataImage image = picture.image();
+    Layout(BalanceInput input) {
+        this.input = input;
+        MetadataImage image = input.image();
         Map<String, Integer> racks = new HashMap<>();
         isLive = new boolean[image.nodes().size()];
         for (NodeInfo node : image.nodes().values()) {
             String rack = node.rack().map(name -> "rack " + name).orElse("node " + node.id());
             racks.putIfAbsent(rack, racks.size());
-            NodeLoad load = picture.loads().get(node.id());
+            NodeLoad load = input.loads().get(node.id());
             isLive[hosts.size()] = !node.fenced();
             hosts.put(
                     node.id(),
@@ -68,16 +68,16 @@ final class Layout {
                             node.id(),
                             hosts.size(),
                             racks.getOrDefault(rack, 0),
-                            picture.stateOf(node.id()),
+                            input.stateOf(node.id()),
                             load == null ? List.of() : load.volumes()));
         }
         open = hosts.values().stream().filter(Host::isOpen).toList();
-        int wellBelow = picture.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
+        int wellBelow = input.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
         areAllFull = open.stream().allMatch(host -> host.percentAfterwards() > wellBelow);
         image.topics().values().forEach(this::addTopic);
         byId = HashMap.newHashMap(partitions.size());
         partitions.forEach(partition -> byId.put(partition.id, partition));
-        picture.loads().forEach(this::addFigures);
+        input.loads().forEach(this::addFigures);
         image.balance().moves().values().forEach(this::addLastMove);
         // Searches look at a few partitions of a node at a time, which must not all be of one topic.
         List<Placed> shuffled = new ArrayList<>(partitions);
@@ -98,8 +98,8 @@ final class Layout {
 
     private void addTopic(TopicInfo topic) {
         Placed.Spread spread = topic.partitions().size() > 1 ? new Placed.Spread(hosts.size()) : null;
-        Long assignedMs = picture.image().balance().assignedTopics().get(topic.id());
-        boolean isHeld = assignedMs != null && isHeld(assignedMs == 0 ? picture.nowMs() : assignedMs);
+        Long assignedMs = input.image().balance().assignedTopics().get(topic.id());
+        boolean isHeld = assignedMs != null && isHeld(assignedMs == 0 ? input.nowMs() : assignedMs);
         for (PartitionInfo info : topic.partitions()) {
             List<Integer> wanted = info.wanted();
             Host[] on = new Host[wanted.size()];
@@ -111,7 +111,7 @@ final class Layout {
     }
 
     private boolean isHeld(long sinceMs) {
-        return Math.max(0, picture.nowMs() - sinceMs) < picture.settings().manualHoldMs();
+        return Math.max(0, input.nowMs() - sinceMs) < input.settings().manualHoldMs();
     }
 
     private void addFigures(int node, NodeLoad load) {
@@ -141,7 +141,7 @@ final class Layout {
     }
 
     private void addLastMove(Move move) {
-        long agoMs = picture.nowMs() - move.endedMs();
+        long agoMs = input.nowMs() - move.endedMs();
         Placed partition = byId.get(move.partitionId());
         if (move.isUnderWay()) {
             restrict(partition, Freedom.BUSY);
@@ -149,7 +149,7 @@ final class Layout {
             restrict(partition, isHeld(move.endedMs()) ? Freedom.HELD : Freedom.FREE);
         } else if (waitsForRetry(move)) {
             restrict(partition, Freedom.BUSY);
-        } else if (agoMs < picture.settings().trafficWindowMs()) {
+        } else if (agoMs < input.settings().trafficWindowMs()) {
             boolean isFitted = move.reason() == Move.Reason.DISK_USE || move.reason() == Move.Reason.TRAFFIC;
             restrict(partition, isFitted && move.disk().isEmpty() ? Freedom.FITTED : Freedom.RESTING);
         }
@@ -160,7 +160,7 @@ final class Layout {
         return last.reason() != Move.Reason.MANUAL
                 && last.state() == Move.State.CANCELLED
                 && !last.onlyRemoves()
-                && picture.nowMs() - last.endedMs() < RETRY_MS;
+                && input.nowMs() - last.endedMs() < RETRY_MS;
     }
 
     private static void restrict(@Nullable Placed partition, Freedom freedom) {
@@ -216,7 +216,7 @@ final class Layout {
      * when they share the disk of one machine, none can, and the receiver may get about as full as the other node is.
      */
     double limitOfReceivers(Host from) {
-        int wellBelow = picture.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
+        int wellBelow = input.settings().diskMaxPercent() - Host.MARGIN_PERCENT;
         return areAllFull ? Math.max(wellBelow, from.percentAfterwards() + 1) : wellBelow;
     }
 
@@ -234,7 +234,7 @@ final class Layout {
     }
 
     BalanceState state() {
-        return picture.image().balance();
+        return input.image().balance();
     }
 
     List<Placed> changed() {

@@ -35,12 +35,12 @@ public final class MoveBudget {
         this.budgetBytes = budgetBytes;
     }
 
-    public static List<Step> select(Picture picture, Plan plan) {
-        MoveBudget budget = new MoveBudget(picture.settings().budgetBytes());
-        for (Move move : picture.image().balance().moves().values()) {
+    public static List<Step> select(BalanceInput input, Plan plan) {
+        MoveBudget budget = new MoveBudget(input.settings().budgetBytes());
+        for (Move move : input.image().balance().moves().values()) {
             // A manual move may wait for ever, and must not hold up healing.
             if (plan.advances(move) && move.reason() != Move.Reason.MANUAL) {
-                int leader = picture.image()
+                int leader = input.image()
                         .partitionOf(move.partitionId())
                         .map(PartitionInfo::leader)
                         .orElse(PartitionInfo.NO_LEADER);

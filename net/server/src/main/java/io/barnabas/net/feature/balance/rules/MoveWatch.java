@@ -8,7 +8,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.PartitionMembers;
-import io.barnabas.net.feature.balance.rules.Picture.NodeState;
+import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,12 +48,12 @@ public final class MoveWatch {
     }
 
     /** Returns the command that brings the balancer's state up to date; empty when it is. */
-    public Optional<EndMoves> look(Picture picture) {
-        BalanceState state = picture.image().balance();
-        BalanceSettings settings = picture.settings();
-        long forgetBeforeMs = picture.nowMs()
+    public Optional<EndMoves> look(BalanceInput input) {
+        BalanceState state = input.image().balance();
+        BalanceSettings settings = input.settings();
+        long forgetBeforeMs = input.nowMs()
                 - Math.max(Layout.RETRY_MS, Math.max(settings.manualHoldMs(), settings.trafficWindowMs()));
-        MovingReplicas replicas = new MovingReplicas(picture);
+        MovingReplicas replicas = new MovingReplicas(input);
         List<UUID> finished = new ArrayList<>();
         List<UUID> abandoned = new ArrayList<>();
         List<NewTarget> redirected = new ArrayList<>();
@@ -64,7 +64,7 @@ public final class MoveWatch {
             if (!move.isUnderWay()) {
                 hasOld |= move.endedMs() < forgetBeforeMs;
             } else if (finished.size() + abandoned.size() + redirected.size() < MOST_AT_ONCE) {
-                switch (progress(picture, replicas, move, arrived)) {
+                switch (progress(input, replicas, move, arrived)) {
                     case Progress.FINISHED -> finished.add(move.partitionId());
                     case Progress.ABANDONED -> abandoned.add(move.partitionId());
                     case Progress.GOES_ON -> {}
@@ -78,52 +78,51 @@ public final class MoveWatch {
                 .removeIf(replica ->
                         !replica.move().equals(state.moves().get(replica.move().partitionId())));
         boolean hasDeleted = state.replicationFactors().keySet().stream()
-                .anyMatch(topic -> picture.image().topic(topic).isEmpty());
+                .anyMatch(topic -> input.image().topic(topic).isEmpty());
         return finished.isEmpty() && abandoned.isEmpty() && redirected.isEmpty() && !hasOld && !hasDeleted
                 ? Optional.empty()
-                : Optional.of(new EndMoves(picture.nowMs(), finished, abandoned, forgetBeforeMs, redirected));
+                : Optional.of(new EndMoves(input.nowMs(), finished, abandoned, forgetBeforeMs, redirected));
     }
 
-    private Verdict progress(Picture picture, MovingReplicas replicas, Move move, Map<UUID, Long> arrived) {
-        Optional<PartitionInfo> found = picture.image().partitionOf(move.partitionId());
+    private Verdict progress(BalanceInput input, MovingReplicas replicas, Move move, Map<UUID, Long> arrived) {
+        Optional<PartitionInfo> found = input.image().partitionOf(move.partitionId());
         if (found.isEmpty()) {
             return Progress.FINISHED;
         }
         PartitionInfo partition = found.get();
         if (move.disk().isPresent()) {
-            return betweenDisks(picture, replicas, move, move.disk().get());
+            return betweenDisks(input, replicas, move, move.disk().get());
         }
         if (move.reason() == Move.Reason.MANUAL) {
             return partition.reassignment().isEmpty() ? Progress.FINISHED : Progress.GOES_ON;
         }
         if (partition.reassignment().isPresent()) {
-            return betweenNodes(picture, replicas, move, partition);
+            return betweenNodes(input, replicas, move, partition);
         }
         int preferred = partition.replicas().getFirst();
-        long sinceMs = arrivedMs.getOrDefault(move.partitionId(), picture.nowMs());
+        long sinceMs = arrivedMs.getOrDefault(move.partitionId(), input.nowMs());
         arrived.put(move.partitionId(), sinceMs);
         boolean waitsForLeader = partition.leader() != preferred
-                && picture.stateOf(preferred) == NodeState.OPEN
-                && Math.abs(picture.nowMs() - sinceMs) < LEADER_WAIT_MS;
+                && input.stateOf(preferred) == NodeState.OPEN
+                && Math.abs(input.nowMs() - sinceMs) < LEADER_WAIT_MS;
         return waitsForLeader ? Progress.GOES_ON : Progress.FINISHED;
     }
 
-    private Verdict betweenNodes(Picture picture, MovingReplicas replicas, Move move, PartitionInfo partition) {
+    private Verdict betweenNodes(BalanceInput input, MovingReplicas replicas, Move move, PartitionInfo partition) {
         PartitionMembers members = partition.members();
         Set<Integer> inSync = members.voters().stream()
                 .filter(node -> replicas.isHealthy(node, move.partitionId()))
                 .collect(Collectors.toSet());
         Set<Integer> failed = partition.adding().stream()
-                .filter(node -> cannotTake(picture, replicas, move, node)
+                .filter(node -> cannotTake(input, replicas, move, node)
                         && !members.voters().contains(node))
                 .collect(Collectors.toSet());
-        List<Integer> target =
-                new Redundancy(picture.image(), partition, inSync).safeTarget(partition.wanted(), failed);
+        List<Integer> target = new Redundancy(input.image(), partition, inSync).safeTarget(partition.wanted(), failed);
         if (target.equals(partition.wanted())) {
             return Progress.GOES_ON;
         }
         List<Integer> added = target.stream().filter(move.adding()::contains).toList();
-        if (!added.isEmpty() && picture.image().has(FeatureLevels.Feature.PARTIAL_MOVES)) {
+        if (!added.isEmpty() && input.image().has(FeatureLevels.Feature.PARTIAL_MOVES)) {
             return new Redirected(new NewTarget(move.partitionId(), members.generation(), target));
         }
         // Reverting a move deletes all its new replicas.
@@ -133,12 +132,12 @@ public final class MoveWatch {
         return hasCompleteReplica ? Progress.GOES_ON : Progress.ABANDONED;
     }
 
-    private boolean cannotTake(Picture picture, MovingReplicas replicas, Move move, int node) {
-        NodeState state = picture.stateOf(node);
+    private boolean cannotTake(BalanceInput input, MovingReplicas replicas, Move move, int node) {
+        NodeState state = input.stateOf(node);
         Optional<NodeLoad.Replica> replica = replicas.on(node, move.partitionId());
         if (state == NodeState.LOST
                 || state == NodeState.DECOMMISSIONED
-                || picture.awayMs().getOrDefault(node, 0L) >= NODE_WAIT_MS
+                || input.awayMs().getOrDefault(node, 0L) >= NODE_WAIT_MS
                 || replica.filter(NodeLoad.Replica::hasFailed).isPresent()) {
             return true;
         }
@@ -147,16 +146,17 @@ public final class MoveWatch {
             unreportedMs.remove(new NewReplica(move, node));
             return volume.get().roomBytes() == 0;
         }
-        NodeLoad load = picture.loads().get(node);
-        long sinceMs = unreportedMs.computeIfAbsent(new NewReplica(move, node), _ -> picture.nowMs());
+        NodeLoad load = input.loads().get(node);
+        long sinceMs = unreportedMs.computeIfAbsent(new NewReplica(move, node), _ -> input.nowMs());
         return load != null && load.volumes().stream().allMatch(any -> any.roomBytes() == 0)
-                || Math.abs(picture.nowMs() - sinceMs) >= NODE_WAIT_MS;
+                || Math.abs(input.nowMs() - sinceMs) >= NODE_WAIT_MS;
     }
 
-    private static Progress betweenDisks(Picture picture, MovingReplicas replicas, Move move, Move.Directory target) {
-        NodeLoad load = picture.loads().get(target.node());
+    private static Progress betweenDisks(
+            BalanceInput input, MovingReplicas replicas, Move move, Move.Directory target) {
+        NodeLoad load = input.loads().get(target.node());
         boolean goesOn = load == null
-                ? picture.image().isLive(target.node())
+                ? input.image().isLive(target.node())
                 : replicas.copy(target.node(), move.partitionId()).isPresent();
         if (goesOn) {
             return Progress.GOES_ON;

@@ -11,16 +11,16 @@ import java.util.UUID;
 /** The nodes' figures of the partitions whose moves are under way. */
 final class MovingReplicas {
 
-    private final Picture picture;
+    private final BalanceInput input;
     /** By partition id and node. */
     private final Map<UUID, Map<Integer, NodeLoad.Replica>> replicas = new HashMap<>();
 
-    MovingReplicas(Picture picture) {
-        this.picture = picture;
-        picture.image().balance().moves().values().stream()
+    MovingReplicas(BalanceInput input) {
+        this.input = input;
+        input.image().balance().moves().values().stream()
                 .filter(Move::isUnderWay)
                 .forEach(move -> replicas.put(move.partitionId(), new HashMap<>()));
-        picture.loads().forEach((node, load) -> {
+        input.loads().forEach((node, load) -> {
             for (NodeLoad.Replica replica : replicas.isEmpty() ? List.<NodeLoad.Replica>of() : load.replicas()) {
                 Map<Integer, NodeLoad.Replica> byNode = replicas.get(replica.partitionId());
                 if (byNode != null) {
@@ -37,8 +37,8 @@ final class MovingReplicas {
 
     /** Whether a node is live, and has sent a report with a working disk and without a failure of this replica. */
     boolean isHealthy(int node, UUID partitionId) {
-        NodeLoad load = picture.loads().get(node);
-        return picture.image().isLive(node)
+        NodeLoad load = input.loads().get(node);
+        return input.image().isLive(node)
                 && load != null
                 && !load.volumes().isEmpty()
                 && on(node, partitionId).filter(NodeLoad.Replica::hasFailed).isEmpty();
@@ -47,13 +47,13 @@ final class MovingReplicas {
     Optional<NodeLoad.Volume> volumeOf(int node, NodeLoad.Replica replica) {
         return replica.volume() < 0
                 ? Optional.empty()
-                : Optional.of(Objects.requireNonNull(picture.loads().get(node))
+                : Optional.of(Objects.requireNonNull(input.loads().get(node))
                         .volumes()
                         .get(replica.volume()));
     }
 
     Optional<NodeLoad.Copy> copy(int node, UUID partitionId) {
-        return Optional.ofNullable(picture.loads().get(node)).stream()
+        return Optional.ofNullable(input.loads().get(node)).stream()
                 .flatMap(load -> load.copies().stream())
                 .filter(copy -> copy.partitionId().equals(partitionId))
                 .findFirst();

@@ -38,19 +38,19 @@ public final class Orders {
     /**
      * An order that can be carried out.
      *
-     * @param picture the cluster once the commands are applied
-     * @param plan the plan for that picture
+     * @param input the cluster once the commands are applied
+     * @param plan the plan for that input
      */
-    public record Accepted(List<MetadataCommand> commands, Picture picture, Plan plan) {}
+    public record Accepted(List<MetadataCommand> commands, BalanceInput input, Plan plan) {}
 
-    private final Picture picture;
+    private final BalanceInput input;
     private final MetadataImage image;
     private final Set<Integer> voters;
     private final ToIntFunction<TopicInfo> minInsyncReplicas;
 
-    public Orders(Picture picture, Set<Integer> voters, ToIntFunction<TopicInfo> minInsyncReplicas) {
-        this.picture = picture;
-        this.image = picture.image();
+    public Orders(BalanceInput input, Set<Integer> voters, ToIntFunction<TopicInfo> minInsyncReplicas) {
+        this.input = input;
+        this.image = input.image();
         this.voters = voters;
         this.minInsyncReplicas = minInsyncReplicas;
     }
@@ -63,8 +63,8 @@ public final class Orders {
         return switch (order.action()) {
             case STATUS, PLAN ->
                 throw new IllegalArgumentException(order.action() + " is not a valid balancer command");
-            case APPLY -> rehearse(List.of(new MetadataCommand.RequestBalance(picture.nowMs(), true)));
-            case STOP -> rehearse(List.of(new MetadataCommand.RequestBalance(picture.nowMs(), false)));
+            case APPLY -> rehearse(List.of(new MetadataCommand.RequestBalance(input.nowMs(), true)));
+            case STOP -> rehearse(List.of(new MetadataCommand.RequestBalance(input.nowMs(), false)));
             case SET_REPLICATION_FACTOR -> setReplicationFactor(order);
             case DECOMMISSION -> decommission(order.nodes());
             case UNDO_DECOMMISSION ->
@@ -86,7 +86,7 @@ public final class Orders {
                 case Outcome.Refused refused -> throw new RefusedOrderException(refused.message());
             };
         }
-        Picture after = picture.with(next, next.balance().isRequested());
+        BalanceInput after = input.with(next, next.balance().isRequested());
         return new Accepted(commands, after, Planner.plan(after));
     }
 
@@ -113,11 +113,11 @@ public final class Orders {
                 .<MetadataCommand>map(node -> new MetadataCommand.AlterConfigs(
                         new ConfigResource.Node(node), Map.of(NodeOverrides.DECOMMISSIONED, "true"), List.of()))
                 .toList());
-        if (NodeOverrides.stayingNodes(accepted.picture().image()).isEmpty()) {
+        if (NodeOverrides.stayingNodes(accepted.input().image()).isEmpty()) {
             throw new RefusedOrderException("no node would be left in the cluster");
         }
         requireNoBlock(accepted.plan(), Reason.DECOMMISSION);
-        Optional<String> obstacle = VoterRule.obstacle(accepted.picture(), voters);
+        Optional<String> obstacle = VoterRule.obstacle(accepted.input(), voters);
         if (obstacle.isPresent()) {
             throw new RefusedOrderException(obstacle.get());
         }
@@ -147,7 +147,7 @@ public final class Orders {
         List<MetadataCommand> command = List.of(new MetadataCommand.SetReplicationFactors(factors));
         // Factors that were asked for earlier may wait for nodes, which is no reason to refuse these.
         MetadataImage alone = image.withBalance(image.balance().withReplicationFactors(Map.of()));
-        Accepted tried = new Orders(picture.with(alone, false), voters, minInsyncReplicas).rehearse(command);
+        Accepted tried = new Orders(input.with(alone, false), voters, minInsyncReplicas).rehearse(command);
         requireNoBlock(tried.plan(), Reason.REPLICATION_FACTOR);
         return tried;
     }

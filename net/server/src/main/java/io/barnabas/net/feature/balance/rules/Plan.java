@@ -63,8 +63,8 @@ public record Plan(
         return move.isUnderWay() && !stalled.contains(move.partitionId());
     }
 
-    /** Returns this plan without the steps that have begun in a later picture of the same nodes. */
-    public Plan withoutBegun(Picture later) {
+    /** Returns this plan without the steps that have begun in a later input of the same nodes. */
+    public Plan withoutBegun(BalanceInput later) {
         Map<UUID, Move> moves = later.image().balance().moves();
         List<Step> rest = steps.stream()
                 .filter(step -> !step.move().equals(moves.get(step.move().partitionId())))

@@ -4,8 +4,8 @@ import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.Move.Reason;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
 import io.barnabas.net.feature.balance.rules.BalanceSettings.Mode;
-import io.barnabas.net.feature.balance.rules.Picture.NodeState;
 import io.barnabas.net.feature.balance.rules.Placed.Freedom;
 import io.barnabas.net.feature.balance.rules.Plan.Obstacle.Kind;
 import io.barnabas.net.feature.balance.rules.Plan.Step;
@@ -20,22 +20,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the plan for a picture of the cluster. The goals change a {@link Layout} one after the other, the most urgent first;
+ * Makes the plan for an input of the cluster. The goals change a {@link Layout} one after the other, the most urgent first;
  * the steps are the differences between the cluster and that layout, so a replica that two goals move is copied once.
  */
 public final class Planner {
 
-    private final Picture picture;
+    private final BalanceInput input;
     private final Layout layout;
     private final Obstacles obstacles = new Obstacles();
 
-    private Planner(Picture picture) {
-        this.picture = picture;
-        this.layout = new Layout(picture);
+    private Planner(BalanceInput input) {
+        this.input = input;
+        this.layout = new Layout(input);
     }
 
-    public static Plan plan(Picture picture) {
-        return new Planner(picture).plan();
+    public static Plan plan(BalanceInput input) {
+        return new Planner(input).plan();
     }
 
     private Plan plan() {
@@ -43,17 +43,17 @@ public final class Planner {
         Repairs repairs = new Repairs(layout, obstacles);
         repairs.plan();
         explainAbsentNodes();
-        if (picture.pursues(Mode.HEAL)) {
+        if (input.pursues(Mode.HEAL)) {
             new Safeguards(layout, obstacles).relieveFullDisks();
         }
-        Optional<String> wait = picture.pursues(Mode.LEADERS) ? reasonToWait() : Optional.empty();
+        Optional<String> wait = input.pursues(Mode.LEADERS) ? reasonToWait() : Optional.empty();
         if (wait.isPresent()) {
             obstacles.add(Reason.REPLICAS, Kind.WAITING, wait.get());
-        } else if (picture.pursues(Mode.LEADERS) && layout.open.size() > 1) {
+        } else if (input.pursues(Mode.LEADERS) && layout.open.size() > 1) {
             spread();
         }
         List<Step> steps = steps();
-        if (picture.pursues(Mode.HEAL)) {
+        if (input.pursues(Mode.HEAL)) {
             steps.addAll(new DiskMoves(layout, obstacles).plan());
         }
         // Changes of leaders come first, since they copy nothing.
@@ -71,12 +71,12 @@ public final class Planner {
     private void explainAbsentNodes() {
         // The preview of 'balance --apply' is planned as if it were requested, but promises nothing.
         boolean heals =
-                picture.settings().mode().includes(Mode.HEAL) || layout.state().isRequested();
+                input.settings().mode().includes(Mode.HEAL) || layout.state().isRequested();
         for (Host host : layout.hosts()) {
             boolean hasReplicas = host.load(Measure.REPLICAS) > 0;
             if (host.state == NodeState.AWAY && hasReplicas && heals) {
                 obstacles.add(Reason.HEAL, Kind.WAITING, outlook(host));
-            } else if (host.state == NodeState.DECOMMISSIONED && picture.image().isLive(host.id)) {
+            } else if (host.state == NodeState.DECOMMISSIONED && input.image().isLive(host.id)) {
                 obstacles.add(
                         Reason.DECOMMISSION,
                         Kind.NOTE,
@@ -98,7 +98,7 @@ public final class Planner {
         boolean hasTarget = layout.partitions.stream()
                 .anyMatch(partition ->
                         partition.isOn(away) && !layout.open.stream().allMatch(partition::isOn));
-        long leftMs = picture.settings().healAfterMs() - picture.awayMs().getOrDefault(away.id, 0L);
+        long leftMs = input.settings().healAfterMs() - input.awayMs().getOrDefault(away.id, 0L);
         return hasTarget
                 ? "Unless node " + away.id + " returns, its replicas are rebuilt on other nodes in " + inWords(leftMs)
                         + " (balance.heal.after.ms)"
@@ -110,7 +110,7 @@ public final class Planner {
     private Optional<String> reasonToWait() {
         for (Host host : layout.hosts()) {
             boolean isBehind = host.isOpen()
-                    && picture.image().node(host.id).filter(NodeInfo::caughtUp).isEmpty();
+                    && input.image().node(host.id).filter(NodeInfo::caughtUp).isEmpty();
             if (host.state == NodeState.AWAY || host.state == NodeState.SILENT || isBehind) {
                 return Optional.of("Balancing is waiting for node " + host.id + ", which "
                         + (isBehind
@@ -118,17 +118,17 @@ public final class Planner {
                                 : host.state == NodeState.AWAY ? "is fenced" : "does not report its disks"));
             }
         }
-        long leftMs = picture.settings().intervalMs() - picture.stableMs();
-        return leftMs > 0 && !picture.isRequested() && layout.open.size() > 1
+        long leftMs = input.settings().intervalMs() - input.stableMs();
+        return leftMs > 0 && !input.isRequested() && layout.open.size() > 1
                 ? Optional.of("Balancing starts in " + inWords(leftMs) + ", if no other node joins or restarts")
                 : Optional.empty();
     }
 
     private void spread() {
-        boolean movesReplicas = picture.pursues(Mode.ALL);
-        boolean movesLeaders = picture.isRequested() || picture.settings().movesLeaders();
+        boolean movesReplicas = input.pursues(Mode.ALL);
+        boolean movesLeaders = input.isRequested() || input.settings().movesLeaders();
         // A node that restarts forgets the traffic that it has measured.
-        long trafficLeftMs = picture.settings().trafficWindowMs() - picture.stableMs();
+        long trafficLeftMs = input.settings().trafficWindowMs() - input.stableMs();
         List<Goal> goals = new ArrayList<>();
         if (movesReplicas) {
             new Safeguards(layout, obstacles).spreadOverRacks();
@@ -158,7 +158,7 @@ public final class Planner {
                     "Traffic is unbalanced. The balancer measures it for another " + inWords(trafficLeftMs)
                             + " before it moves partitions (balance.traffic.window.ms)");
         }
-        if (picture.isRequested()) {
+        if (input.isRequested()) {
             returnLeaders();
         }
     }
@@ -204,7 +204,7 @@ public final class Planner {
         List<Integer> from = partition.info.replicas();
         List<Integer> to = Arrays.stream(partition.hosts).map(host -> host.id).toList();
         boolean returnsLeader =
-                picture.isRequested() && partition.reason == Reason.LEADERS && partition.info.leader() != to.getFirst();
+                input.isRequested() && partition.reason == Reason.LEADERS && partition.info.leader() != to.getFirst();
         if (partition.reason == null || to.equals(from) && !returnsLeader) {
             return null;
         }
@@ -218,7 +218,7 @@ public final class Planner {
                 added * partition.bytes,
                 Optional.empty(),
                 Move.State.UNDER_WAY,
-                picture.nowMs(),
+                input.nowMs(),
                 0);
         return new Step(
                 move,

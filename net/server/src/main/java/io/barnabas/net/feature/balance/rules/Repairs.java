@@ -5,8 +5,8 @@ import io.barnabas.metadata.rules.image.Move.Reason;
 import io.barnabas.metadata.rules.image.PartitionMembers;
 import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.common.text.Words;
+import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
 import io.barnabas.net.feature.balance.rules.BalanceSettings.Mode;
-import io.barnabas.net.feature.balance.rules.Picture.NodeState;
 import io.barnabas.net.feature.balance.rules.Placed.Freedom;
 import io.barnabas.net.feature.balance.rules.Plan.Obstacle.Kind;
 import java.util.Arrays;
@@ -36,7 +36,7 @@ final class Repairs {
         this.layout = layout;
         this.obstacles = obstacles;
         this.destinations = new Destinations(layout);
-        this.heals = layout.picture.pursues(Mode.HEAL);
+        this.heals = layout.input.pursues(Mode.HEAL);
     }
 
     void plan() {
@@ -173,7 +173,7 @@ final class Repairs {
 
     private void immovable(Placed partition, Reason reason) {
         List<Integer> ids = partition.info.replicas().stream()
-                .filter(node -> !layout.picture.image().isLive(node))
+                .filter(node -> !layout.input.image().isLive(node))
                 .sorted()
                 .toList();
         if (partition.freedom == Freedom.OFFLINE) {

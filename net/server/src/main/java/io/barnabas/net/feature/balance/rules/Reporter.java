@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Makes the {@link BalanceReport} of a picture and its plan. */
+/** Makes the {@link BalanceReport} of an input and its plan. */
 public final class Reporter {
 
     /** The speed that is assumed for a node without {@code replica.catchup.bytes.per.second}. */
@@ -29,21 +29,21 @@ public final class Reporter {
     /** The time from which on the speed of a run says more than the limit of the speed. */
     private static final long MEASURED_AFTER_MS = 5_000;
 
-    private final Picture picture;
+    private final BalanceInput input;
     private final MetadataImage image;
     private final MovingReplicas replicas;
     private final int mostListed;
 
-    private Reporter(Picture picture, int mostListed) {
-        this.picture = picture;
-        this.image = picture.image();
-        this.replicas = new MovingReplicas(picture);
+    private Reporter(BalanceInput input, int mostListed) {
+        this.input = input;
+        this.image = input.image();
+        this.replicas = new MovingReplicas(input);
         this.mostListed = mostListed;
     }
 
     /** @param mostListed the most moves in each list of the report */
-    public static BalanceReport report(Picture picture, Plan plan, Set<Integer> voters, int mostListed) {
-        return new Reporter(picture, mostListed).report(plan, voters);
+    public static BalanceReport report(BalanceInput input, Plan plan, Set<Integer> voters, int mostListed) {
+        return new Reporter(input, mostListed).report(plan, voters);
     }
 
     private BalanceReport report(Plan plan, Set<Integer> voters) {
@@ -61,8 +61,8 @@ public final class Reporter {
                 .forEach((id, factor) -> image.topic(id).ifPresent(topic -> factors.put(topic.name(), factor)));
         Moves plannedMoves = moves(planned);
         return new BalanceReport(
-                picture.settings().mode(),
-                picture.nowMs(),
+                input.settings().mode(),
+                input.nowMs(),
                 nodes(plan, voters),
                 state.run().map(run -> progress(run, moving, plannedMoves)).orElse(null),
                 moves(moving),
@@ -78,7 +78,7 @@ public final class Reporter {
     }
 
     private List<BalanceReport.Obstacle> obstacles(Plan plan, Set<Integer> voters) {
-        Optional<Plan.Obstacle> ofVotes = VoterRule.obstacle(picture, voters)
+        Optional<Plan.Obstacle> ofVotes = VoterRule.obstacle(input, voters)
                 .map(reason -> new Plan.Obstacle(
                         Move.Reason.DECOMMISSION,
                         Plan.Obstacle.Kind.WAITING,
@@ -123,7 +123,7 @@ public final class Reporter {
                 .map(node -> new BalanceReport.Node(
                         node.id(),
                         node.rack().orElse(null),
-                        picture.stateOf(node.id()),
+                        input.stateOf(node.id()),
                         voters.contains(node.id()),
                         diskPercent(node),
                         Objects.requireNonNull(present.get(node.id()))[0],
@@ -133,7 +133,7 @@ public final class Reporter {
     }
 
     private int diskPercent(NodeInfo node) {
-        NodeLoad load = picture.loads().get(node.id());
+        NodeLoad load = input.loads().get(node.id());
         if (load == null || load.volumes().isEmpty()) {
             return -1;
         }
@@ -169,7 +169,7 @@ public final class Reporter {
     }
 
     private long speedOf(int node) {
-        NodeLoad load = picture.loads().get(node);
+        NodeLoad load = input.loads().get(node);
         return load == null || load.catchUpBytesPerSecond() == 0
                 ? ASSUMED_BYTES_PER_SECOND
                 : load.catchUpBytesPerSecond();
@@ -186,7 +186,7 @@ public final class Reporter {
         int totalMoves = run.doneMoves() + underWay.count() + planned.count();
         double share =
                 totalBytes > 0 ? (double) doneBytes / totalBytes : (double) run.doneMoves() / Math.max(1, totalMoves);
-        long elapsedMs = picture.nowMs() - run.startedMs();
+        long elapsedMs = input.nowMs() - run.startedMs();
         long secondsLeft = share > 0 && elapsedMs >= MEASURED_AFTER_MS
                 ? Math.round(elapsedMs / 1_000.0 * (1 - share) / share)
                 : underWay.seconds() + planned.seconds();

@@ -19,12 +19,12 @@ final class Safeguards {
         this.layout = layout;
         this.obstacles = obstacles;
         this.destinations = new Destinations(layout);
-        this.maxPercent = layout.picture.settings().diskMaxPercent();
+        this.maxPercent = layout.input.settings().diskMaxPercent();
     }
 
     void relieveFullDisks() {
         int aim = maxPercent - Host.MARGIN_PERCENT;
-        int limit = layout.picture.hasBegun(Reason.DISK_FULL) ? aim : maxPercent;
+        int limit = layout.input.hasBegun(Reason.DISK_FULL) ? aim : maxPercent;
         for (Host host : layout.open) {
             if (host.percentAfterwards() > limit) {
                 relieve(host, aim);

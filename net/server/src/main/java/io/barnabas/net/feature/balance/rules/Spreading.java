@@ -54,7 +54,7 @@ final class Spreading {
         this.scales = Arrays.stream(Measure.values())
                 .map(measure -> new Scale(measure, layout.open))
                 .toArray(Scale[]::new);
-        Arrays.stream(Reason.values()).filter(layout.picture::hasBegun).forEach(begun::add);
+        Arrays.stream(Reason.values()).filter(layout.input::hasBegun).forEach(begun::add);
     }
 
     /** Whether a node is outside the wide band of a measure. */
@@ -216,7 +216,7 @@ final class Spreading {
             case RESTING -> "partitions of node " + from.id + " were moved recently (balance.traffic.window.ms)";
             case NO_ROOM ->
                 "node " + to.id + " does not have enough disk space: its disks would be more than "
-                        + (layout.picture.settings().diskMaxPercent() - Host.MARGIN_PERCENT)
+                        + (layout.input.settings().diskMaxPercent() - Host.MARGIN_PERCENT)
                         + " % full (balance.disk.max.percent)";
             case HELD -> "partitions of node " + from.id + " were placed manually (balance.manual.hold.ms)";
             case UNSETTLED -> "partitions of node " + from.id + " are moving, or have replicas out of sync";

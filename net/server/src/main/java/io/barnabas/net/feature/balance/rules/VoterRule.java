@@ -3,8 +3,8 @@ package io.barnabas.net.feature.balance.rules;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.NodeOverrides;
+import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
 import io.barnabas.net.feature.balance.rules.BalanceSettings.Mode;
-import io.barnabas.net.feature.balance.rules.Picture.NodeState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,18 +31,18 @@ public final class VoterRule {
      */
     public record Change(Optional<Integer> add, Optional<Integer> remove, String why) {}
 
-    private final Picture picture;
+    private final BalanceInput input;
     private final MetadataImage image;
     private final Set<Integer> voters;
     private final boolean heals;
     private final List<Integer> staying;
     private final List<Integer> candidates;
 
-    private VoterRule(Picture picture, Set<Integer> voters) {
-        this.picture = picture;
-        this.image = picture.image();
+    private VoterRule(BalanceInput input, Set<Integer> voters) {
+        this.input = input;
+        this.image = input.image();
         this.voters = voters;
-        this.heals = picture.settings().mode().includes(Mode.HEAL);
+        this.heals = input.settings().mode().includes(Mode.HEAL);
         this.staying = voters.stream().filter(node -> !leaves(node)).sorted().toList();
         this.candidates = image.nodes().values().stream()
                 .filter(node -> !voters.contains(node.id()) && mayVote(node))
@@ -51,21 +51,21 @@ public final class VoterRule {
                 .toList();
     }
 
-    /** @param picture needs no loads */
-    public static Optional<Change> next(Picture picture, Set<Integer> voters) {
+    /** @param input needs no loads */
+    public static Optional<Change> next(BalanceInput input, Set<Integer> voters) {
         // A configured voter that has not registered yet belongs to a cluster that is still starting.
-        return voters.isEmpty() || !picture.image().nodes().keySet().containsAll(voters)
+        return voters.isEmpty() || !input.image().nodes().keySet().containsAll(voters)
                 ? Optional.empty()
-                : new VoterRule(picture, voters).next();
+                : new VoterRule(input, voters).next();
     }
 
     /** Returns why the decommissioned nodes could not give up their votes; empty when they can. */
-    static Optional<String> obstacle(Picture picture, Set<Integer> voters) {
-        VoterRule rule = new VoterRule(picture, voters);
+    static Optional<String> obstacle(BalanceInput input, Set<Integer> voters) {
+        VoterRule rule = new VoterRule(input, voters);
         List<Integer> remaining = voters.stream()
-                .filter(node -> !NodeOverrides.isDecommissioned(picture.image(), node))
+                .filter(node -> !NodeOverrides.isDecommissioned(input.image(), node))
                 .toList();
-        long live = remaining.stream().filter(picture.image()::isLive).count();
+        long live = remaining.stream().filter(input.image()::isLive).count();
         return remaining.size() == voters.size() || 2 * live > remaining.size() || !rule.candidates.isEmpty()
                 ? Optional.empty()
                 : Optional.of("the metadata quorum would have no majority of live voters, and no other node"
@@ -74,7 +74,7 @@ public final class VoterRule {
     }
 
     private boolean leaves(int node) {
-        NodeState state = picture.stateOf(node);
+        NodeState state = input.stateOf(node);
         return state == NodeState.DECOMMISSIONED || heals && state == NodeState.LOST;
     }
 
@@ -88,7 +88,7 @@ public final class VoterRule {
 
     /** Whether a node that has just joined or restarted may get a vote when it has caught up. */
     private boolean expectsSuccessor() {
-        return picture.stableMs() < SUCCESSOR_WAIT_MS
+        return input.stableMs() < SUCCESSOR_WAIT_MS
                 && image.nodes().keySet().stream().anyMatch(node -> !voters.contains(node) && isEligible(node));
     }
 
@@ -114,12 +114,12 @@ public final class VoterRule {
                     .flatMap(node -> replace(node, successor).stream())
                     .findFirst();
         }
-        boolean isSettled = picture.stableMs() >= SETTLE_MS
-                && image.nodes().keySet().stream().noneMatch(node -> picture.stateOf(node) == NodeState.AWAY);
+        boolean isSettled = input.stableMs() >= SETTLE_MS
+                && image.nodes().keySet().stream().noneMatch(node -> input.stateOf(node) == NodeState.AWAY);
         if (!heals || !isSettled) {
             return Optional.empty();
         }
-        int wanted = picture.settings().voters().orElse(USUAL_VOTERS);
+        int wanted = input.settings().voters().orElse(USUAL_VOTERS);
         int possible = Math.min(wanted, voters.size() + candidates.size());
         if (voters.size() < possible - (1 - possible % 2)) {
             return Optional.of(new Change(successor, Optional.empty(), "the quorum should have " + wanted + " voters"));
@@ -127,7 +127,7 @@ public final class VoterRule {
         int crowded = staying.stream()
                 .max(Comparator.comparingLong(this::votersInRackOf).thenComparing(Comparator.naturalOrder()))
                 .orElseThrow();
-        if (picture.settings().voters().isPresent() && voters.size() > wanted) {
+        if (input.settings().voters().isPresent() && voters.size() > wanted) {
             return Optional.of(new Change(Optional.empty(), Optional.of(crowded), "balance.voters is " + wanted));
         }
         return successor
@@ -136,12 +136,12 @@ public final class VoterRule {
     }
 
     private Optional<Change> replace(int leaving, Optional<Integer> successor) {
-        boolean isDecommissioned = picture.stateOf(leaving) == NodeState.DECOMMISSIONED;
+        boolean isDecommissioned = input.stateOf(leaving) == NodeState.DECOMMISSIONED;
         String why = "node " + leaving + (isDecommissioned ? " is decommissioned" : " is lost");
         // An even number of voters is left by a replacement that was interrupted, and has one to spare.
         boolean isSpare = voters.size() % 2 == 0
                 && !staying.isEmpty()
-                && voters.size() > picture.settings().voters().orElse(USUAL_VOTERS);
+                && voters.size() > input.settings().voters().orElse(USUAL_VOTERS);
         if (successor.isPresent() && !isSpare) {
             return Optional.of(new Change(successor, Optional.of(leaving), why));
         }

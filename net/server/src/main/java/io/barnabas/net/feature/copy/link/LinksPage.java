@@ -32,24 +32,25 @@ public final class LinksPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
-        if (!visit.path().equals(PATH)) {
-            throw new RefusedException(404, "there is nothing at " + visit.path());
+    public Reply answer(PageRequest request) throws RefusedException, IOException, InterruptedException {
+        if (!request.path().equals(PATH)) {
+            throw new RefusedException(404, "there is nothing at " + request.path());
         }
-        return Reply.json(ReportJson.write(result(visit)));
+        return Reply.json(ReportJson.write(result(request)));
     }
 
-    private Record result(PageRequest visit) throws RefusedException, IOException, InterruptedException {
-        if (visit.method().equals(HttpMethod.GET)) {
+    private Record result(PageRequest request) throws RefusedException, IOException, InterruptedException {
+        if (request.method().equals(HttpMethod.GET)) {
             return questions.ask(
-                    visit,
+                    request,
                     AdminApis.LINK_STATUS,
-                    LinkRequest.of("", new LinkStatus.Query(visit.query("topic").orElse(null))));
+                    LinkRequest.of(
+                            "", new LinkStatus.Query(request.query("topic").orElse(null))));
         }
-        if (!visit.method().equals(HttpMethod.POST)) {
+        if (!request.method().equals(HttpMethod.POST)) {
             throw new RefusedException(405, "links accept only GET and POST");
         }
-        Order order = order(visit);
+        Order order = order(request);
         String name = order.name();
         if (name == null) {
             throw new RefusedException(400, "the request specifies no link");
@@ -58,16 +59,16 @@ public final class LinksPage implements Page {
             throw new RefusedException(400, "only a failover has a dry run");
         }
         return switch (String.valueOf(order.action())) {
-            case "pause" -> questions.ask(visit, AdminApis.LINK_PAUSE, LinkRequest.of(name));
-            case "resume" -> questions.ask(visit, AdminApis.LINK_RESUME, LinkRequest.of(name));
-            case "failover" -> failOver(visit, name, new FailoverOrder(order.dryRun(), order.yes()));
+            case "pause" -> questions.ask(request, AdminApis.LINK_PAUSE, LinkRequest.of(name));
+            case "resume" -> questions.ask(request, AdminApis.LINK_RESUME, LinkRequest.of(name));
+            case "failover" -> failOver(request, name, new FailoverOrder(order.dryRun(), order.yes()));
             default -> throw new RefusedException(400, "the action must be pause, resume or failover");
         };
     }
 
-    private FailoverReport failOver(PageRequest visit, String name, FailoverOrder order)
+    private FailoverReport failOver(PageRequest request, String name, FailoverOrder order)
             throws RefusedException, InterruptedException {
-        FailoverReport report = questions.ask(visit, AdminApis.LINK_FAIL_OVER, LinkRequest.of(name, order));
+        FailoverReport report = questions.ask(request, AdminApis.LINK_FAIL_OVER, LinkRequest.of(name, order));
         if (!order.dryRun() && report.outcome() == FailoverReport.Outcome.DRY_RUN) {
             throw new RefusedException(
                     409,
@@ -77,9 +78,9 @@ public final class LinksPage implements Page {
         return report;
     }
 
-    private static Order order(PageRequest visit) throws RefusedException, IOException {
+    private static Order order(PageRequest request) throws RefusedException, IOException {
         try {
-            Order order = ReportJson.read(new String(visit.body(), StandardCharsets.UTF_8), Order.class);
+            Order order = ReportJson.read(new String(request.body(), StandardCharsets.UTF_8), Order.class);
             return order == null ? new Order(null, null, false, false) : order;
         } catch (JsonProcessingException e) {
             throw new RefusedException(400, "cannot parse the request: " + e.getOriginalMessage());

@@ -10,7 +10,7 @@ import io.barnabas.net.broker.recordio.StoredRecord;
 import io.barnabas.net.feature.console.RecordCopies;
 import io.barnabas.net.feature.share.rules.LetterNotes;
 import io.barnabas.net.feature.share.rules.Redrive;
-import io.barnabas.net.feature.share.rules.SentHome;
+import io.barnabas.net.feature.share.rules.RedriveProgress;
 import io.barnabas.net.schema.format.DecodedRecord;
 import io.barnabas.net.schema.format.RecordDecoder;
 import java.io.IOException;
@@ -45,20 +45,20 @@ final class DeadLetterQueue {
 
     private final Broker broker;
     private final Questions questions;
-    private final PageRequest visit;
+    private final PageRequest request;
     private final String group;
     private final TopicInfo topic;
     private final RecordCopies copies;
-    private final Map<Integer, SentHome> sent = new TreeMap<>();
+    private final Map<Integer, RedriveProgress> sent = new TreeMap<>();
     private long tooLarge;
     private boolean isBehindTransaction;
 
     /** @param topic the topic of the group's dead letters */
-    DeadLetterQueue(Broker broker, PageRequest visit, String group, TopicInfo topic, RecordCopies copies)
+    DeadLetterQueue(Broker broker, PageRequest request, String group, TopicInfo topic, RecordCopies copies)
             throws RefusedException, InterruptedException {
         this.broker = broker;
         this.questions = new Questions(broker);
-        this.visit = visit;
+        this.request = request;
         this.group = group;
         this.topic = topic;
         this.copies = copies;
@@ -98,9 +98,9 @@ final class DeadLetterQueue {
                                         .boxed()
                                         .toList())));
         var answer = (OffsetFetchResponseData) questions.askCoordinator(
-                visit, memory(), FETCH_VERSION, new OffsetFetchRequestData().setGroups(List.of(wanted)));
+                request, memory(), FETCH_VERSION, new OffsetFetchRequestData().setGroups(List.of(wanted)));
         require(answer.groups().getFirst().errorCode());
-        Map<Integer, SentHome> known = new HashMap<>();
+        Map<Integer, RedriveProgress> known = new HashMap<>();
         answer.groups()
                 .getFirst()
                 .topics()
@@ -108,9 +108,9 @@ final class DeadLetterQueue {
                         .filter(partition -> partition.committedOffset() >= 0)
                         .forEach(partition -> known.put(
                                 partition.partitionIndex(),
-                                new SentHome(partition.committedOffset(), partition.metadata()))));
+                                new RedriveProgress(partition.committedOffset(), partition.metadata()))));
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
-            sent.put(partition, known.getOrDefault(partition, new SentHome(0, "")));
+            sent.put(partition, known.getOrDefault(partition, new RedriveProgress(0, "")));
         }
     }
 
@@ -125,7 +125,7 @@ final class DeadLetterQueue {
 
     /** Passes all letters that are there now to {@code wanted}, until that returns false. */
     void read(Reader wanted) throws IOException, RefusedException {
-        for (Map.Entry<Integer, SentHome> partition : sent.entrySet()) {
+        for (Map.Entry<Integer, RedriveProgress> partition : sent.entrySet()) {
             PartitionReader reader = PartitionReader.of(broker, topic, partition.getKey());
             PartitionReader.Bounds bounds = reader.bounds();
             long next = Math.max(bounds.start(), partition.getValue().position());
@@ -186,14 +186,14 @@ final class DeadLetterQueue {
                 record.headers().toArray(Header[]::new));
     }
 
-    SentHome progress(int partition) {
+    RedriveProgress progress(int partition) {
         return Objects.requireNonNull(sent.get(partition));
     }
 
     /** Commits which letters were sent back, so that they are not sent again. */
     void commit() throws RefusedException, InterruptedException {
         var offsets = new OffsetCommitRequestData.OffsetCommitRequestTopic().setName(topic.name());
-        for (Map.Entry<Integer, SentHome> partition : sent.entrySet()) {
+        for (Map.Entry<Integer, RedriveProgress> partition : sent.entrySet()) {
             offsets.partitions()
                     .add(new OffsetCommitRequestData.OffsetCommitRequestPartition()
                             .setPartitionIndex(partition.getKey())
@@ -201,7 +201,7 @@ final class DeadLetterQueue {
                             .setCommittedMetadata(partition.getValue().text().orElseThrow()));
         }
         var answer = (OffsetCommitResponseData) questions.askCoordinator(
-                visit,
+                request,
                 memory(),
                 COMMIT_VERSION,
                 new OffsetCommitRequestData().setGroupId(memory()).setTopics(List.of(offsets)));

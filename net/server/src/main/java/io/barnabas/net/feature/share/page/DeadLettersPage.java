@@ -62,37 +62,37 @@ public final class DeadLettersPage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
+    public Reply answer(PageRequest request) throws RefusedException, IOException, InterruptedException {
         String group =
-                visit.query("group").orElseThrow(() -> new RefusedException(400, "specify a group: ?group=NAME"));
+                request.query("group").orElseThrow(() -> new RefusedException(400, "specify a group: ?group=NAME"));
         Optional<String> name = ShareSettings.of(broker, group).deadLetters();
         Optional<TopicInfo> topic = name.flatMap(broker.quorum().image()::topic);
         if (topic.isEmpty()) {
             return json(name, List.of(), Optional.empty());
         }
-        Access access = control.of(visit.principal(), visit.remote());
+        Access access = control.of(request.principal(), request.remote());
         if (!access.allowsTopic(Operation.READ, name.get())) {
-            throw new RefusedException(403, visit.principal() + " may not read topic '" + name.get() + "'");
+            throw new RefusedException(403, request.principal() + " may not read topic '" + name.get() + "'");
         }
         try (RecordCopies copies = new RecordCopies(broker.recordMemory(), new LargeRecordsTurn(largeRecords))) {
-            return answer(visit, access, group, topic.get(), copies);
+            return answer(request, access, group, topic.get(), copies);
         } catch (IOException e) {
             throw new RefusedException(503, Causes.message(e));
         }
     }
 
-    private Reply answer(PageRequest visit, Access access, String group, TopicInfo topic, RecordCopies copies)
+    private Reply answer(PageRequest request, Access access, String group, TopicInfo topic, RecordCopies copies)
             throws RefusedException, IOException, InterruptedException {
-        String text = visit.query("contains").orElse("");
-        DeadLetterQueue box = new DeadLetterQueue(broker, visit, group, topic, copies);
+        String text = request.query("contains").orElse("");
+        DeadLetterQueue box = new DeadLetterQueue(broker, request, group, topic, copies);
         RecordDecoder decoder = new ReadableSchemas(schemas, access, false).decoder();
-        if (visit.method().equals(HttpMethod.POST)) {
+        if (request.method().equals(HttpMethod.POST)) {
             return redrive(
-                    new HttpRedrive(broker, quotas, visit, access, group, box),
+                    new HttpRedrive(broker, quotas, request, access, group, box),
                     box,
                     letter -> letter.contains(text, decoder));
         }
-        long limit = Math.min(visit.number("limit", 100), MOST_LISTED);
+        long limit = Math.min(request.number("limit", 100), MOST_LISTED);
         List<Map<String, Object>> shown = new ArrayList<>();
         box.read(letter -> {
             if (letter.contains(text, decoder)) {

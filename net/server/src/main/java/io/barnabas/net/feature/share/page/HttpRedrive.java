@@ -14,7 +14,7 @@ import io.barnabas.net.broker.security.access.Access;
 import io.barnabas.net.broker.security.quota.QuotaKey;
 import io.barnabas.net.feature.share.rules.Redrive;
 import io.barnabas.net.feature.share.rules.Redrive.Letter;
-import io.barnabas.net.feature.share.rules.SentHome;
+import io.barnabas.net.feature.share.rules.RedriveProgress;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,13 +30,13 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** Reads and writes for a redrive that an HTTP request has started, with the permissions and quotas of its user. */
 record HttpRedrive(
-        Broker broker, UserQuotas quotas, PageRequest visit, Access access, String group, DeadLetterQueue queue)
+        Broker broker, UserQuotas quotas, PageRequest request, Access access, String group, DeadLetterQueue queue)
         implements Redrive.Cluster<RefusedException> {
 
     @Override
     public Set<TopicPartition> groupPartitions() throws RefusedException {
         try {
-            return QueuePage.topics(new Questions(broker), visit, group).stream()
+            return QueuePage.topics(new Questions(broker), request, group).stream()
                     .flatMap(topic -> topic.partitions().stream()
                             .map(partition -> new TopicPartition(topic.topicName(), partition.partitionIndex())))
                     .collect(Collectors.toSet());
@@ -90,10 +90,10 @@ record HttpRedrive(
     /** Returns why the batch was rejected; empty if it was written. */
     private Optional<String> write(TopicPartition destination, MemoryRecords batch) throws RefusedException {
         try {
-            quotas.throttle(visit, QuotaKey.CONSUMED, batch.sizeInBytes());
-            quotas.throttle(visit, QuotaKey.PRODUCED, batch.sizeInBytes());
+            quotas.throttle(request, QuotaKey.CONSUMED, batch.sizeInBytes());
+            quotas.throttle(request, QuotaKey.PRODUCED, batch.sizeInBytes());
             return Questions.await(new RecordWriter(broker)
-                    .write(Optional.of(Questions.visitor(visit)), topic(destination), destination.partition(), batch)
+                    .write(Optional.of(Questions.user(request)), topic(destination), destination.partition(), batch)
                     .thenApply(_ -> Optional.<String>empty())
                     .exceptionallyCompose(failure -> RecordWriter.isRefusal(failure)
                             ? CompletableFuture.completedFuture(Optional.of(Causes.message(failure)))
@@ -104,7 +104,7 @@ record HttpRedrive(
     }
 
     @Override
-    public SentHome progress(int partition) {
+    public RedriveProgress progress(int partition) {
         return queue.progress(partition);
     }
 
@@ -120,7 +120,7 @@ record HttpRedrive(
     private void require(Operation operation, String verb, TopicPartition partition) throws RefusedException {
         if (!access.allowsTopic(operation, partition.topic())) {
             throw new RefusedException(
-                    403, visit.principal() + " may not " + verb + " topic '" + partition.topic() + "'");
+                    403, request.principal() + " may not " + verb + " topic '" + partition.topic() + "'");
         }
     }
 

@@ -50,11 +50,11 @@ public final class QueuePage implements Page {
     }
 
     @Override
-    public Reply answer(PageRequest visit) throws RefusedException, IOException, InterruptedException {
+    public Reply answer(PageRequest httpRequest) throws RefusedException, IOException, InterruptedException {
         String group =
-                visit.query("group").orElseThrow(() -> new RefusedException(400, "specify a group: ?group=NAME"));
-        var topics = topics(questions, visit, group);
-        var underWay = underWay(visit, group, topics);
+                httpRequest.query("group").orElseThrow(() -> new RefusedException(400, "specify a group: ?group=NAME"));
+        var topics = topics(questions, httpRequest, group);
+        var underWay = underWay(httpRequest, group, topics);
         List<Map<String, Object>> partitions = new ArrayList<>();
         for (DescribeShareGroupOffsetsResponseTopic topic : topics) {
             for (DescribeShareGroupOffsetsResponsePartition partition : topic.partitions()) {
@@ -76,10 +76,10 @@ public final class QueuePage implements Page {
     }
 
     /** Returns the offsets of a share group in the topics that the user may describe. */
-    static List<DescribeShareGroupOffsetsResponseTopic> topics(Questions questions, PageRequest visit, String group)
-            throws RefusedException, InterruptedException {
+    static List<DescribeShareGroupOffsetsResponseTopic> topics(
+            Questions questions, PageRequest httpRequest, String group) throws RefusedException, InterruptedException {
         var described = ((DescribeShareGroupOffsetsResponseData) questions.askCoordinator(
-                        visit,
+                        httpRequest,
                         group,
                         OFFSETS_VERSION,
                         new DescribeShareGroupOffsetsRequestData()
@@ -117,7 +117,7 @@ public final class QueuePage implements Page {
 
     /** Returns the delivered and unfinished records by topic and partition, with one request for all. */
     private Map<Map.Entry<Uuid, Integer>, List<Map<String, Object>>> underWay(
-            PageRequest visit, String group, List<DescribeShareGroupOffsetsResponseTopic> topics)
+            PageRequest httpRequest, String group, List<DescribeShareGroupOffsetsResponseTopic> topics)
             throws RefusedException, InterruptedException {
         var request = new ReadShareGroupStateRequestData()
                 .setGroupId(group)
@@ -130,7 +130,8 @@ public final class QueuePage implements Page {
                                                 .setLeaderEpoch(GroupRequest.NO_LEADER))
                                         .toList()))
                         .toList());
-        var states = (ReadShareGroupStateResponseData) questions.askCoordinator(visit, group, STATE_VERSION, request);
+        var states =
+                (ReadShareGroupStateResponseData) questions.askCoordinator(httpRequest, group, STATE_VERSION, request);
         Map<Map.Entry<Uuid, Integer>, List<Map<String, Object>>> underWay = new HashMap<>();
         states.results()
                 .forEach(topic -> topic.partitions()

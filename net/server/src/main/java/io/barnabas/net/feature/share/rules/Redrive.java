@@ -53,7 +53,7 @@ public final class Redrive<X extends Exception> {
         Map<Letter, String> write(List<Letter> letters) throws X;
 
         /** Returns the progress in a partition of the dead letter topic, which the redrive changes. */
-        SentHome progress(int partition);
+        RedriveProgress progress(int partition);
 
         /** Stores the progress in all partitions. */
         void commit() throws X;

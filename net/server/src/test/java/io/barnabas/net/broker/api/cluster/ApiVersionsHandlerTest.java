@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node says of itself can be read by clients of every age, and one that says whom it means is answered by no other. */
+/** Clients of all versions can read ApiVersions, and a request that names a node is refused by other nodes. */
 class ApiVersionsHandlerTest {
 
     private static final int NOT_SAID = -1;

@@ -61,7 +61,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What tells about the cluster as a whole: nodes, quorum, partitions in pages, disks, coordinators. */
+/** The handlers that describe the whole cluster: nodes, quorum, partitions in pages, disks, coordinators. */
 class ClusterHandlersTest {
 
     private static final byte CONTROLLERS = 2;

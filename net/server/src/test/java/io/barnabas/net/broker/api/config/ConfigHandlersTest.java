@@ -173,7 +173,7 @@ class ConfigHandlersTest {
     /** MirrorMaker deletes every setting that its source has a default for, also those that only old versions know. */
     @ParameterizedTest
     @MethodSource("incrementalVersions")
-    void whatIsNotThereIsDeletedAlready(int version) throws Exception {
+    void deletingAMissingItemSucceeds(int version) throws Exception {
         alter(
                 version,
                 op("message.downconversion.enable", OpType.DELETE, null),

@@ -189,7 +189,7 @@ class OffsetsAndIdsTest extends ServedBrokerTest {
     }
 
     @Test
-    void whoTakesATransactionalIdOverGetsAHigherEpoch() throws IOException {
+    void aProducerThatTakesOverATransactionalIdGetsAHigherEpoch() throws IOException {
         InitProducerIdResponseData first = producerId(5, "tx");
         assertThat(first.errorCode()).isZero();
         assertThat(first.producerEpoch()).isZero();

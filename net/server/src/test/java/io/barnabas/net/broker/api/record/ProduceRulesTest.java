@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a topic's settings do to the batches that it is sent. */
+/** The effects of a topic's settings on produced batches. */
 class ProduceRulesTest extends ServedBrokerTest {
 
     private static final long NOW = 1_700_000_000_000L;

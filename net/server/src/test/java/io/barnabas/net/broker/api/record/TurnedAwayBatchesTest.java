@@ -63,7 +63,7 @@ class TurnedAwayBatchesTest {
     }
 
     @Test
-    void whoIsTurnedAwayForEverFillsNoMemory() {
+    void producersThatAreAlwaysRefusedFillNoMemory() {
         for (int i = 0; i < 50_000; i++) {
             nowNs.addAndGet(TimeUnit.MICROSECONDS.toNanos(300));
             turnedAway.add(new Writer(Uuid.ZERO_UUID, "t", 0, i, (short) 0), 0);

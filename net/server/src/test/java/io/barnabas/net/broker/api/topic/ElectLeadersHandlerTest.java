@@ -49,7 +49,7 @@ class ElectLeadersHandlerTest {
     }
 
     @Test
-    void whoAsksForAllIsToldOnlyOfWhatWasToBeDone() throws Exception {
+    void aRequestForAllPartitionsListsOnlyThoseThatNeededWork() throws Exception {
         cluster.ledTopic("led", 1, 2);
         cluster.leaderlessTopic("leaderless", 1, 2);
         ElectLeadersResponseData response =

@@ -33,7 +33,7 @@ class ReassignmentHandlersTest {
     }
 
     @Test
-    void whatIsAskedIsListedUntilItIsDoneAndShownByMetadata() throws Exception {
+    void aReassignmentIsListedUntilItIsDoneAndShownByMetadata() throws Exception {
         List<Integer> replicas =
                 cluster.ledTopic("orders", 2, 2).partitions().getFirst().replicas();
         int kept = replicas.getFirst();

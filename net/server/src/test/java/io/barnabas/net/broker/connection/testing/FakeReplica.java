@@ -306,8 +306,8 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
 
     @Override
     public CompletableFuture<AppendOutcome> append(
-            ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable letGo) {
-        letGo.run();
+            ByteBuffer batch, Acks acks, ProducerContext producer, RecordValidator validator, Runnable release) {
+        release.run();
         CompletableFuture<AppendOutcome> outcome;
         synchronized (this) {
             if (refusal != null) {

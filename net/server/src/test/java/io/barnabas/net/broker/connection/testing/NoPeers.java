@@ -19,7 +19,7 @@ public class NoPeers implements Peers {
 
     @Override
     public CompletableFuture<ApiMessage> ask(
-            NodeInfo node, Visitor visitor, short version, ApiMessage request, Duration timeout) {
+            NodeInfo node, ForwardedUser user, short version, ApiMessage request, Duration timeout) {
         return nobody(node);
     }
 

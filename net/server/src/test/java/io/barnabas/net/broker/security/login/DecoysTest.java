@@ -10,7 +10,7 @@ import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.junit.jupiter.api.Test;
 
-/** What is told of a name that nobody has does not tell it from a user's. */
+/** The answers for an unknown name cannot be distinguished from those for a user. */
 class DecoysTest {
 
     private static final ScramMechanism MECHANISM = ScramMechanism.SCRAM_SHA_256;

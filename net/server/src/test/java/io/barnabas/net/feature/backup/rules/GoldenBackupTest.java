@@ -54,7 +54,7 @@ class GoldenBackupTest {
     }
 
     @Test
-    void whatALaterReleaseAddsIsSkipped() throws IOException {
+    void additionsOfALaterReleaseAreSkipped() throws IOException {
         String later = LINES.replace("{\"end\":{\"entries\":6", "{\"new\":{}}\n{\"end\":{\"entries\":7")
                 .replace("\"share\"", "\"new\":1,\"share\"");
 

@@ -25,9 +25,9 @@ class IncomingDisksTest {
         for (long free : freeGb) {
             volumes.add(new NodeLoad.Volume("/disk" + volumes.size(), 200 * GB, free * GB, GB));
         }
-        Picture picture = cluster.picture(Map.of(2, new NodeLoad(volumes, List.of(), List.of(), List.of(), 0)));
+        BalanceInput input = cluster.input(Map.of(2, new NodeLoad(volumes, List.of(), List.of(), List.of(), 0)));
         Map<String, Integer> counts = new TreeMap<>();
-        IncomingDisks.choose(picture, moves).forEach((disk, some) -> counts.put(disk.path(), some.size()));
+        IncomingDisks.choose(input, moves).forEach((disk, some) -> counts.put(disk.path(), some.size()));
         return counts;
     }
 

@@ -136,7 +136,7 @@ final class ModelCluster {
         apply(new MetadataCommand.LeadersElected(elected));
     }
 
-    Picture picture() {
+    BalanceInput input() {
         Map<Integer, List<NodeLoad.Replica>> replicas = new HashMap<>();
         Map<Integer, List<NodeLoad.Traffic>> traffic = new HashMap<>();
         forEachPartition((id, partition) -> {
@@ -163,11 +163,11 @@ final class ModelCluster {
                             List.of(),
                             100 * MB));
         });
-        return picture(loads);
+        return input(loads);
     }
 
-    Picture picture(Map<Integer, NodeLoad> loads) {
-        return new Picture(
+    BalanceInput input(Map<Integer, NodeLoad> loads) {
+        return new BalanceInput(
                 image,
                 new BalanceSettings(mode, true, voters, 30_000, HEAL_AFTER_MS, DAY_MS, HOUR_MS, 80, budgetBytes),
                 image.balance().isRequested(),
@@ -178,7 +178,7 @@ final class ModelCluster {
     }
 
     Plan plan() {
-        return Planner.plan(picture());
+        return Planner.plan(input());
     }
 
     ModelCluster after(long millis) {
@@ -220,29 +220,29 @@ final class ModelCluster {
     }
 
     void noteEnds() {
-        for (Optional<MetadataCommand.EndMoves> ends = moveWatch.look(picture());
+        for (Optional<MetadataCommand.EndMoves> ends = moveWatch.look(input());
                 ends.isPresent();
-                ends = moveWatch.look(picture())) {
+                ends = moveWatch.look(input())) {
             apply(ends.get());
         }
     }
 
     /** Runs rounds as the balancer does until nothing moves; returns the moves, each of which a check has seen first. */
-    List<Move> settle(BiConsumer<Picture, Plan.Step> check) {
+    List<Move> settle(BiConsumer<BalanceInput, Plan.Step> check) {
         List<Move> made = new ArrayList<>();
         for (int round = 0; ; round++) {
             assertThat(round)
                     .as("rounds; the last moves are %s", made.subList(Math.max(0, made.size() - 4), made.size()))
                     .isLessThan(2_000);
             noteEnds();
-            Picture picture = picture();
-            Plan plan = Planner.plan(picture);
-            List<Plan.Step> steps = MoveBudget.select(picture, plan);
-            Conclusions.of(picture, plan, Set.of(Integer.MAX_VALUE)).forEach(this::apply);
+            BalanceInput input = input();
+            Plan plan = Planner.plan(input);
+            List<Plan.Step> steps = MoveBudget.select(input, plan);
+            Conclusions.of(input, plan, Set.of(Integer.MAX_VALUE)).forEach(this::apply);
             if (steps.isEmpty()) {
                 return made;
             }
-            steps.forEach(step -> check.accept(picture, step));
+            steps.forEach(step -> check.accept(input, step));
             steps.forEach(step -> made.add(step.move()));
             start(steps);
             carryOut();

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What happens between a plan and the end of its moves. Node 2 has joined node 1, which has 8 partitions of 4 GB. */
+/** The events between a plan and the end of its moves. Node 2 has joined node 1, which has 8 partitions of 4 GB. */
 class MovesUnderWayTest {
 
     private final ModelCluster cluster = new ModelCluster();
@@ -28,7 +28,7 @@ class MovesUnderWayTest {
     void plan() {
         topic = cluster.nodes(1).topic("a", 8, 1, () -> new Figures(4 * GB, 0, 0));
         cluster.nodes(2).after(60_000);
-        first = MoveBudget.select(cluster.picture(), cluster.plan());
+        first = MoveBudget.select(cluster.input(), cluster.plan());
     }
 
     private int firstPartition() {
@@ -36,7 +36,7 @@ class MovesUnderWayTest {
     }
 
     private BalanceReport report() {
-        return Reporter.report(cluster.picture(), cluster.plan(), Set.of(1), 10);
+        return Reporter.report(cluster.input(), cluster.plan(), Set.of(1), 10);
     }
 
     @Test
@@ -44,7 +44,7 @@ class MovesUnderWayTest {
         assertThat(first).hasSize(2);
         assertThat(report().planned().seconds()).as("16 GB at 100 MB/s").isEqualTo(164);
         cluster.start(first);
-        assertThat(MoveBudget.select(cluster.picture(), cluster.plan())).isEmpty();
+        assertThat(MoveBudget.select(cluster.input(), cluster.plan())).isEmpty();
 
         cluster.carryOut();
         cluster.after(80_000).noteEnds();
@@ -62,7 +62,7 @@ class MovesUnderWayTest {
         Plan plan = cluster.plan();
         cluster.start(first);
 
-        BalanceReport report = Reporter.report(cluster.picture(), plan.withoutBegun(cluster.picture()), Set.of(1), 10);
+        BalanceReport report = Reporter.report(cluster.input(), plan.withoutBegun(cluster.input()), Set.of(1), 10);
 
         assertThat(report.planned().count()).isEqualTo(2);
         assertThat(report.nodes()).extracting(node -> node.load().bytes()).containsExactly(24 * GB, 8 * GB);
@@ -159,13 +159,13 @@ class MovesUnderWayTest {
                 List.of(new MembersChange(pair.id(), 0, generation, MembersChange.Kind.GO_ALONE, List.of(3)))));
         cluster.after(ModelCluster.HEAL_AFTER_MS);
 
-        assertThat(MoveBudget.select(cluster.picture(), cluster.plan()))
+        assertThat(MoveBudget.select(cluster.input(), cluster.plan()))
                 .extracting(step -> step.move().topic())
                 .containsExactly("pair");
 
         cluster.apply(new MetadataCommand.DeleteTopic(pair.id()));
         assertThat(report().moving().count()).isZero();
-        assertThat(Conclusions.of(cluster.picture(), cluster.plan(), Set.of(2)))
+        assertThat(Conclusions.of(cluster.input(), cluster.plan(), Set.of(2)))
                 .containsExactly(new MetadataCommand.EndBalanceRun(0));
     }
 
@@ -248,9 +248,9 @@ class MovesUnderWayTest {
         assertThat(cluster.counts().values()).containsExactly(0, 8);
 
         cluster.kill(1);
-        assertThat(Conclusions.of(cluster.picture(), cluster.plan(), Set.of(1, 2)))
+        assertThat(Conclusions.of(cluster.input(), cluster.plan(), Set.of(1, 2)))
                 .isEmpty();
-        assertThat(Conclusions.of(cluster.picture(), cluster.plan(), Set.of(2)))
+        assertThat(Conclusions.of(cluster.input(), cluster.plan(), Set.of(2)))
                 .containsExactly(new MetadataCommand.UnregisterNode(1));
     }
 

@@ -18,7 +18,7 @@ class OrdersTest {
     private Set<Integer> voters = Set.of(1);
 
     private Orders.Accepted check(BalanceRequest order) throws RefusedOrderException {
-        return new Orders(cluster.picture(), voters, topic -> topic.name().equals("strict") ? 2 : 1).check(order);
+        return new Orders(cluster.input(), voters, topic -> topic.name().equals("strict") ? 2 : 1).check(order);
     }
 
     private void isRefused(BalanceRequest order, String reason) {
@@ -77,7 +77,7 @@ class OrdersTest {
                 .forEach(cluster::apply);
 
         assertThat(cluster.image.configs()).isEmpty();
-        assertThat(cluster.nodes(2).picture().stateOf(2)).isEqualTo(Picture.NodeState.OPEN);
+        assertThat(cluster.nodes(2).input().stateOf(2)).isEqualTo(BalanceInput.NodeState.OPEN);
     }
 
     @Test

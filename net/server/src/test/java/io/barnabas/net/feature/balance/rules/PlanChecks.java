@@ -3,7 +3,7 @@ package io.barnabas.net.feature.balance.rules;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.Move.Reason;
 import io.barnabas.metadata.rules.image.PartitionInfo;
-import io.barnabas.net.feature.balance.rules.Picture.NodeState;
+import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,10 +15,9 @@ final class PlanChecks {
 
     private PlanChecks() {}
 
-    static void keepsTheRules(Picture picture, Plan.Step step) {
+    static void keepsTheRules(BalanceInput input, Plan.Step step) {
         Move move = step.move();
-        PartitionInfo partition =
-                picture.image().partitionOf(move.partitionId()).orElseThrow();
+        PartitionInfo partition = input.image().partitionOf(move.partitionId()).orElseThrow();
         require(move, "begins from the present replicas", move.from().equals(partition.replicas()));
         require(move, "leaves moving partitions alone", partition.reassignment().isEmpty());
         require(
@@ -28,33 +27,33 @@ final class PlanChecks {
         require(
                 move,
                 "fills only open nodes",
-                move.adding().stream().allMatch(node -> picture.stateOf(node) == NodeState.OPEN));
+                move.adding().stream().allMatch(node -> input.stateOf(node) == NodeState.OPEN));
         if (!NEEDED.contains(move.reason())) {
             require(
                     move,
                     "keeps the replication factor",
                     move.to().size() == move.from().size());
-            require(move, "keeps the racks", racks(picture, move.to()) >= racks(picture, move.from()));
-            require(move, "has all replicas live", move.from().stream().allMatch(picture.image()::isLive));
+            require(move, "keeps the racks", racks(input, move.to()) >= racks(input, move.from()));
+            require(move, "has all replicas live", move.from().stream().allMatch(input.image()::isLive));
             require(
                     move,
                     "takes nothing from drained nodes",
                     move.from().stream()
-                            .allMatch(node -> move.to().contains(node) || picture.stateOf(node) == NodeState.OPEN));
-            Move last = picture.image().balance().moves().get(move.partitionId());
+                            .allMatch(node -> move.to().contains(node) || input.stateOf(node) == NodeState.OPEN));
+            Move last = input.image().balance().moves().get(move.partitionId());
             require(
                     move,
                     "leaves manual moves alone",
                     last == null
                             || last.reason() != Reason.MANUAL
-                            || picture.nowMs() - last.endedMs()
-                                    >= picture.settings().manualHoldMs());
+                            || input.nowMs() - last.endedMs()
+                                    >= input.settings().manualHoldMs());
         }
     }
 
-    private static long racks(Picture picture, List<Integer> nodes) {
+    private static long racks(BalanceInput input, List<Integer> nodes) {
         return nodes.stream()
-                .map(node -> picture.image().node(node).orElseThrow().rack().orElse("node " + node))
+                .map(node -> input.image().node(node).orElseThrow().rack().orElse("node " + node))
                 .distinct()
                 .count();
     }

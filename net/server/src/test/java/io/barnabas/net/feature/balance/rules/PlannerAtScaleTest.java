@@ -56,13 +56,13 @@ class PlannerAtScaleTest {
     @EnumSource
     void aPlanIsQuickKeepsTheRulesAndMovesLittleMoreThanItHasTo(Event event) {
         ModelCluster cluster = after(event, new SplittableRandom(Seeds.draw()));
-        Picture picture = cluster.picture();
-        Plan plan = Planner.plan(picture);
-        long millis = millisOfPlan(picture);
+        BalanceInput input = cluster.input();
+        Plan plan = Planner.plan(input);
+        long millis = millisOfPlan(input);
 
-        plan.steps().forEach(step -> PlanChecks.keepsTheRules(picture, step));
-        List<Integer> open = picture.image().nodes().keySet().stream()
-                .filter(node -> picture.stateOf(node) == Picture.NodeState.OPEN)
+        plan.steps().forEach(step -> PlanChecks.keepsTheRules(input, step));
+        List<Integer> open = input.image().nodes().keySet().stream()
+                .filter(node -> input.stateOf(node) == BalanceInput.NodeState.OPEN)
                 .toList();
         plan.after()
                 .forEach((node, load) ->
@@ -84,11 +84,11 @@ class PlannerAtScaleTest {
     }
 
     /** Returns the least processor time of two more plans. */
-    private static long millisOfPlan(Picture picture) {
+    private static long millisOfPlan(BalanceInput input) {
         long least = Long.MAX_VALUE;
         for (int run = 0; run < 2; run++) {
             long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-            Planner.plan(picture);
+            Planner.plan(input);
             least = Math.min(least, ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before);
         }
         return least / 1_000_000;

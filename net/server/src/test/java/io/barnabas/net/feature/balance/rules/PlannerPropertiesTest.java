@@ -9,8 +9,8 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.image.Move;
 import io.barnabas.metadata.rules.image.NodeOverrides;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.feature.balance.rules.BalanceInput.NodeState;
 import io.barnabas.net.feature.balance.rules.ModelCluster.Figures;
-import io.barnabas.net.feature.balance.rules.Picture.NodeState;
 import io.barnabas.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,9 +80,9 @@ class PlannerPropertiesTest {
     }
 
     private static List<Move> settle(ModelCluster cluster) {
-        Map<Integer, NodeLoad> before = cluster.picture().loads();
+        Map<Integer, NodeLoad> before = cluster.input().loads();
         List<Move> moves = cluster.settle(PlanChecks::keepsTheRules);
-        cluster.picture().loads().forEach((node, load) -> {
+        cluster.input().loads().forEach((node, load) -> {
             NodeLoad.Volume volume = load.volumes().getFirst();
             if (volume.usedBytes() > before.get(node).volumes().getFirst().usedBytes()) {
                 assertThat(volume.roomBytes()).as("room on node %d", node).isPositive();
@@ -92,10 +92,10 @@ class PlannerPropertiesTest {
     }
 
     private static void everyLeftoverHasAReason(ModelCluster cluster) {
-        Picture picture = cluster.picture();
-        Plan plan = Planner.plan(picture);
+        BalanceInput input = cluster.input();
+        Plan plan = Planner.plan(input);
         cluster.counts().forEach((node, replicas) -> {
-            NodeState state = picture.stateOf(node);
+            NodeState state = input.stateOf(node);
             if (replicas > 0 && (state == NodeState.LOST || state == NodeState.DECOMMISSIONED)) {
                 assertThat(plan.obstacles())
                         .as("replicas on node %d", node)
@@ -106,7 +106,7 @@ class PlannerPropertiesTest {
             assertThat(plan.obstacles()).anyMatch(one -> PlanChecks.NEEDED.contains(one.goal()));
         }
         List<Long> open = cluster.counts().keySet().stream()
-                .filter(node -> picture.stateOf(node) == NodeState.OPEN)
+                .filter(node -> input.stateOf(node) == NodeState.OPEN)
                 .map(node -> plan.before().get(node).replicas())
                 .toList();
         double mean = open.stream().mapToLong(Long::longValue).average().orElse(0);

@@ -205,7 +205,7 @@ class PlannerTest {
         NodeLoad load = new NodeLoad(
                 List.of(new NodeLoad.Volume("/", 500 * GB, 50 * GB, GB)), List.of(), List.of(), List.of(), 0);
 
-        Plan plan = Planner.plan(cluster.picture(Map.of(1, load, 2, load)));
+        Plan plan = Planner.plan(cluster.input(Map.of(1, load, 2, load)));
 
         assertThat(plan.steps()).hasSize(2);
         assertThat(plan.obstacles()).isEmpty();
@@ -253,10 +253,10 @@ class PlannerTest {
     void aLowerReplicationFactorDropsTheReplicasOfANodeThatDoesNotAnswerAndIsNotFencedYet() {
         TopicInfo topic = cluster.nodes(1, 2, 3).topic("a", 6, 3, () -> ONE_GB);
         cluster.apply(new MetadataCommand.SetReplicationFactors(Map.of(topic.id(), 2)));
-        Map<Integer, NodeLoad> loads = new HashMap<>(cluster.picture().loads());
+        Map<Integer, NodeLoad> loads = new HashMap<>(cluster.input().loads());
         loads.remove(3);
 
-        assertThat(Planner.plan(cluster.picture(loads)).steps())
+        assertThat(Planner.plan(cluster.input(loads)).steps())
                 .hasSize(6)
                 .allSatisfy(step -> assertThat(step.move().to()).containsExactlyInAnyOrder(1, 2));
     }
@@ -265,11 +265,11 @@ class PlannerTest {
     void aPreviewPromisesHealingOnlyInAModeThatHeals() {
         cluster.nodes(1, 2, 3, 4).topic("a", 4, 3, () -> ONE_GB);
         cluster.kill(3);
-        assertThat(Planner.plan(cluster.picture().with(cluster.image, true)).obstacles())
+        assertThat(Planner.plan(cluster.input().with(cluster.image, true)).obstacles())
                 .anyMatch(obstacle -> obstacle.text().contains("are rebuilt"));
 
         cluster.mode = Mode.OFF;
-        assertThat(Planner.plan(cluster.picture().with(cluster.image, true)).obstacles())
+        assertThat(Planner.plan(cluster.input().with(cluster.image, true)).obstacles())
                 .singleElement()
                 .matches(obstacle -> obstacle.text().contains("is waiting for node 3"));
     }
@@ -283,14 +283,14 @@ class PlannerTest {
         List<NodeLoad.Volume> volumes = List.of(
                 new NodeLoad.Volume("/old", 100 * GB, 40 * GB, GB),
                 new NodeLoad.Volume("/new", 200 * GB, 200 * GB, GB));
-        Picture picture = cluster.picture(Map.of(1, new NodeLoad(volumes, replicas, List.of(), List.of(), 0)));
+        BalanceInput input = cluster.input(Map.of(1, new NodeLoad(volumes, replicas, List.of(), List.of(), 0)));
 
-        Plan plan = Planner.plan(picture);
+        Plan plan = Planner.plan(input);
 
         assertThat(plan.steps())
                 .hasSize(4)
                 .allMatch(step -> step.move().disk().equals(Optional.of(new Move.Directory(1, "/new"))));
         cluster.budgetBytes = Long.MAX_VALUE;
-        assertThat(MoveBudget.select(cluster.picture(picture.loads()), plan)).hasSize(1);
+        assertThat(MoveBudget.select(cluster.input(input.loads()), plan)).hasSize(1);
     }
 }

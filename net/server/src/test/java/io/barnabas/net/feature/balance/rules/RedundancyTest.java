@@ -187,18 +187,18 @@ class RedundancyTest {
         create(List.of(1));
         setFactor(2);
         round();
-        Map<Integer, NodeLoad> loads = new HashMap<>(cluster.picture().loads());
+        Map<Integer, NodeLoad> loads = new HashMap<>(cluster.input().loads());
         MoveWatch watch = new MoveWatch();
         loads.put(2, new NodeLoad(List.of(new NodeLoad.Volume("/data", GB, 0, 0)), List.of(), List.of(), List.of(), 0));
-        assertThat(watch.look(cluster.picture(loads)).orElseThrow().abandoned()).hasSize(1);
+        assertThat(watch.look(cluster.input(loads)).orElseThrow().abandoned()).hasSize(1);
 
         loads.remove(2);
-        assertThat(watch.look(cluster.picture(loads))).isEmpty();
+        assertThat(watch.look(cluster.input(loads))).isEmpty();
         cluster.after(MoveWatch.NODE_WAIT_MS);
-        assertThat(watch.look(cluster.picture(loads)).orElseThrow().abandoned()).hasSize(1);
+        assertThat(watch.look(cluster.input(loads)).orElseThrow().abandoned()).hasSize(1);
 
         loads.remove(1);
-        assertThat(watch.look(cluster.picture(loads)))
+        assertThat(watch.look(cluster.input(loads)))
                 .as("without a report of the source")
                 .isEmpty();
     }
@@ -214,11 +214,11 @@ class RedundancyTest {
                 .singleElement()
                 .matches(step -> step.move().to().equals(List.of(1, 2, 4)));
 
-        Map<Integer, NodeLoad> loads = new HashMap<>(cluster.picture().loads());
+        Map<Integer, NodeLoad> loads = new HashMap<>(cluster.input().loads());
         List<NodeLoad.Volume> disks =
                 List.of(new NodeLoad.Volume("/full", 4 * GB, 0, 0), new NodeLoad.Volume("/new", 4 * GB, 4 * GB, 0));
         loads.put(3, new NodeLoad(disks, loads.get(3).replicas(), List.of(), List.of(), 0));
-        assertThat(Planner.plan(cluster.picture(loads)).steps())
+        assertThat(Planner.plan(cluster.input(loads)).steps())
                 .extracting(step -> step.move().disk().orElseThrow())
                 .containsExactly(new Move.Directory(3, "/new"));
     }

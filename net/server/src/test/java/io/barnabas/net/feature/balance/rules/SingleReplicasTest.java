@@ -20,7 +20,7 @@ class SingleReplicasTest {
     }
 
     private List<String> advice() {
-        return Reporter.report(cluster.picture(), cluster.plan(), Set.of(1), 1).advice();
+        return Reporter.report(cluster.input(), cluster.plan(), Set.of(1), 1).advice();
     }
 
     @Test

@@ -19,7 +19,7 @@ class VoterRuleTest {
         cluster.after(VoterRule.SETTLE_MS);
         for (int changes = 0; ; changes++) {
             assertThat(changes).isLessThan(10);
-            Optional<VoterRule.Change> change = VoterRule.next(cluster.picture(), voters);
+            Optional<VoterRule.Change> change = VoterRule.next(cluster.input(), voters);
             if (change.isEmpty()) {
                 return voters;
             }
@@ -94,7 +94,7 @@ class VoterRuleTest {
     void theReportSaysWhyADecommissionedNodeKeepsItsVote() {
         cluster.nodes(1, 2, 3).set(3, NodeOverrides.DECOMMISSIONED, "true");
         cluster.kill(2);
-        assertThat(Reporter.report(cluster.picture(), cluster.plan(), Set.of(1, 2, 3), 0)
+        assertThat(Reporter.report(cluster.input(), cluster.plan(), Set.of(1, 2, 3), 0)
                         .obstacles())
                 .anyMatch(obstacle -> !obstacle.isNote() && obstacle.text().contains("is still a voter"));
     }

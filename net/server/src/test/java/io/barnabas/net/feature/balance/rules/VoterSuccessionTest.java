@@ -25,7 +25,7 @@ class VoterSuccessionTest {
     }
 
     private Optional<VoterRule.Change> next() {
-        return VoterRule.next(cluster.picture(), Set.of(1, 2, 3));
+        return VoterRule.next(cluster.input(), Set.of(1, 2, 3));
     }
 
     private static VoterRule.Change handsOverTo(Optional<Integer> successor) {

@@ -73,7 +73,7 @@ class CopiedBatchesTest {
     }
 
     @Test
-    void whatWasOnlyAbortedLeavesItsOffsets() {
+    void abortedRecordsLeaveTheirOffsets() {
         CopiedBatches copied = CopiedBatches.of(
                 log(written(9, 1, true, "aborted"), marker(10, 1, ControlRecordType.ABORT)),
                 List.of(new AbortedTransaction().setProducerId(1).setFirstOffset(4)),
@@ -119,7 +119,7 @@ class CopiedBatchesTest {
     }
 
     @Test
-    void whatIsTooMuchAtATimeIsLeftForTheNext() {
+    void batchesBeyondTheLimitAreLeftForTheNextCall() {
         ByteBuffer[] batches = new ByteBuffer[CopiedBatches.MOST];
         for (int i = 0; i < batches.length; i++) {
             batches[i] = written(i, -1, false, "a");

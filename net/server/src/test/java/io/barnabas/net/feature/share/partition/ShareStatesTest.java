@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ShareStatesTest {
 
     @Test
-    void whoHasARecordGoesWithTheProtocol() {
+    void theHolderOfARecordSurvivesTheProtocol() {
         ShareLedger.UnderWay held = new ShareLedger.UnderWay(5, 7, 2, Optional.of("anna"));
         ShareLedger.UnderWay waiting = new ShareLedger.UnderWay(9, 9, 1, Optional.empty());
         PartitionResult sent = new PartitionResult()

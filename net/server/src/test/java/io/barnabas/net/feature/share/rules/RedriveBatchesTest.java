@@ -21,7 +21,7 @@ class RedriveBatchesTest {
     private static final int REJECTED_BYTES = 7;
 
     private final List<Integer> batches = new ArrayList<>();
-    private SentHome progress = new SentHome(0, "");
+    private RedriveProgress progress = new RedriveProgress(0, "");
     private final List<Long> written = new ArrayList<>();
     private int committed = -1;
 
@@ -59,7 +59,7 @@ class RedriveBatchesTest {
         }
 
         @Override
-        public SentHome progress(int partition) {
+        public RedriveProgress progress(int partition) {
             return progress;
         }
 
@@ -117,7 +117,7 @@ class RedriveBatchesTest {
                 .allMatch(progress::contains);
 
         // The next run, after the cause is fixed, writes exactly the letters that were left.
-        progress = new SentHome(progress.position(), progress.text().orElseThrow());
+        progress = new RedriveProgress(progress.position(), progress.text().orElseThrow());
         redrive = new Redrive<>(new FakeCluster(), false);
         LongStream.range(0, 3_000).filter(offset -> !progress.contains(offset)).forEach(offset -> add(offset, OWN, 1));
         assertThat(redrive.finish().problems()).isEmpty();

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a share group makes of the records of one partition, one rule after the other. */
+/** The rules of a share group for the records of one partition, one at a time. */
 class ShareLedgerTest {
 
     private static final DeliveryLimits LIMITS = new DeliveryLimits(30_000, 5, 2_000, 0, 0);
@@ -32,7 +32,7 @@ class ShareLedgerTest {
     }
 
     @Test
-    void whatIsReleasedOrHeldForTooLongComesAgain() {
+    void releasedAndExpiredRecordsAreDeliveredAgain() {
         acquire("a", MANY, batch(100, 109));
         assertThat(say("a", 100, 104, Kind.RELEASE)).isEmpty();
         assertThat(ledger.nextOffset(limits, nowMs)).hasValue(100);
@@ -164,7 +164,7 @@ class ShareLedgerTest {
     }
 
     @Test
-    void whoComesTooLateIsToldThoughAllIsDone() {
+    void aLateAcknowledgementIsRefusedAlthoughAllIsDone() {
         acquire("a", MANY, batch(100, 109));
         nowMs += limits.lockMs();
         ledger.expire(limits, nowMs);
@@ -175,7 +175,7 @@ class ShareLedgerTest {
     }
 
     @Test
-    void whatIsNotForMembersIsPassedOver() {
+    void recordsThatAreNotForMembersAreSkipped() {
         assertThat(acquire("a", MANY, new ShareLedger.ReadBatch(100, 104, false), batch(108, 109), batch(112, 112)))
                 .as("compaction has left two gaps")
                 .containsExactly(new ShareLedger.Acquired(108, 109, 1), new ShareLedger.Acquired(112, 112, 1));

@@ -1,5 +1,5 @@
 /**
- * What the services of links on one node report about their work. The package {@code link.status} gathers the reports of all
+ * The reports of the link services on one node about their work. The package {@code link.status} gathers the reports of all
  * nodes. Times are ages, so that nodes need no common clock.
  */
 @NullMarked

@@ -84,7 +84,7 @@ class CopySettingsTest {
     }
 
     @Test
-    void whatCannotHoldHereIsIgnoredWithAReason() {
+    void inapplicableSettingsAreIgnoredWithAReason() {
         CopySettings settings = CopySettings.of(
                 Map.of(
                         "follows", own("a third cluster"),

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param awayMs for how long each fenced node has been away
  * @param stableMs the time since a node last joined, restarted, left or was drained
  */
-public record Picture(
+public record BalanceInput(
         MetadataImage image,
         BalanceSettings settings,
         boolean isRequested,
@@ -65,7 +65,7 @@ public record Picture(
                 .isPresent();
     }
 
-    public Picture with(MetadataImage other, boolean requested) {
-        return new Picture(other, settings, requested, nowMs, loads, awayMs, stableMs);
+    public BalanceInput with(MetadataImage other, boolean requested) {
+        return new BalanceInput(other, settings, requested, nowMs, loads, awayMs, stableMs);
     }
 }

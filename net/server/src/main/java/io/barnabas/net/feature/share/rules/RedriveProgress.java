@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * group's committed offset and its metadata text: all letters below the offset were sent back, and behind it those that the
  * text names, as {@code 12-15,20}.
  */
-public final class SentHome {
+public final class RedriveProgress {
 
     /** The longest text that is accepted as the metadata of a committed offset. */
     private static final int MAX_TEXT = 4_000;
@@ -31,7 +31,7 @@ public final class SentHome {
      * @param text as {@link #text} gave it, or empty
      * @param position the committed offset
      */
-    public SentHome(long position, String text) {
+    public RedriveProgress(long position, String text) {
         this.position = position;
         if (!text.isEmpty()) {
             for (String range : text.split(",")) {
@@ -58,7 +58,7 @@ public final class SentHome {
     /** Whether {@link #text} stays short enough, whichever of some letters are added. */
     boolean hasRoomForAnyOf(List<Redrive.Letter> letters) {
         if (letters.size() == 1) {
-            SentHome after = new SentHome(position, "");
+            RedriveProgress after = new RedriveProgress(position, "");
             after.ranges.putAll(ranges);
             after.add(letters.getFirst().from(), letters.getFirst().offset());
             return after.text().isPresent();

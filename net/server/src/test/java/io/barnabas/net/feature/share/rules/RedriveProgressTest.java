@@ -8,20 +8,20 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class SentHomeTest {
+class RedriveProgressTest {
 
     @Test
     void remembersWhatWasSentWhateverTheOrder() {
         for (long seed = 0; seed < 200; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            SentHome home = new SentHome(3, "");
+            RedriveProgress home = new RedriveProgress(3, "");
             Set<Long> sent = new HashSet<>();
             for (int step = 0; step < 100; step++) {
                 long offset = random.nextLong(3, 60);
                 long from = Math.max(0, offset - random.nextInt(3) * random.nextInt(3));
                 home.add(from, offset);
                 LongStream.rangeClosed(from, offset).forEach(sent::add);
-                home = new SentHome(home.position(), home.text().orElseThrow());
+                home = new RedriveProgress(home.position(), home.text().orElseThrow());
                 for (long at = 0; at < 62; at++) {
                     assertThat(home.contains(at))
                             .as("seed %s, offset %s", seed, at)
@@ -34,7 +34,7 @@ class SentHomeTest {
 
     @Test
     void writesNeighboursAsOne() {
-        SentHome home = new SentHome(10, "");
+        RedriveProgress home = new RedriveProgress(10, "");
         for (long offset : new long[] {13, 12, 20, 14}) {
             home.add(offset, offset);
         }
@@ -47,7 +47,7 @@ class SentHomeTest {
 
     @Test
     void saysWhenThereIsTooMuchToRemember() {
-        SentHome home = new SentHome(0, "");
+        RedriveProgress home = new RedriveProgress(0, "");
         for (long offset = 1; offset < 3_000; offset += 2) {
             home.add(offset, offset);
         }

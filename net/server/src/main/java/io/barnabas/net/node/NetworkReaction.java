@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * Acts on the state of the network: adapts timeouts to round-trip times, withdraws this node while it is isolated, and moves the
  * leadership of the metadata quorum to a voter that reaches more nodes. All state belongs to the control thread.
  */
-final class NetworkDuty {
+final class NetworkReaction {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NetworkDuty.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkReaction.class);
 
     /** A decision must hold for this many ticks, since the reports of other nodes arrive later than this node's own results. */
     private static final int CONFIRMING_TICKS = 3;
@@ -40,7 +40,8 @@ final class NetworkDuty {
     private CompletableFuture<?> transfer = CompletableFuture.completedFuture(null);
     private List<RouteTable.Fault> logged = List.of();
 
-    NetworkDuty(int nodeId, NetworkMonitor monitor, MetadataQuorum quorum, PartitionHost host, Membership membership) {
+    NetworkReaction(
+            int nodeId, NetworkMonitor monitor, MetadataQuorum quorum, PartitionHost host, Membership membership) {
         this.nodeId = nodeId;
         this.monitor = monitor;
         this.quorum = quorum;
