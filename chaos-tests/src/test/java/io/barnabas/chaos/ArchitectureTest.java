@@ -7,6 +7,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -20,7 +21,6 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 
 /** Checks the dependencies between modules and packages. */
@@ -28,77 +28,62 @@ import java.util.Set;
 @ArchTag("cluster")
 class ArchitectureTest {
 
-    /** The layers of {@code net}: layer, package, and the packages further down that it may import. */
+    /** The layers of {@code net}: layer, package, and the packages of the same layer that it may import. */
     private static final NetLayers NET = new NetLayers("""
-            assembly    | node            | node.data node.settings node.rules api http metrics health backup schema
-                        |                 | share transaction kafka storage config client telemetry security.access
-                        |                 | security.login security.quota proto raft tls (root) node.recovery balance offsets
-                        |                 | link.report link delay find clock network
-                        | node.container  | node.data node.settings text
-                        | node.recovery   | node.data node.settings health kafka config client security.access raft (root) topic
-                        |                 | text backup
-                        | node.data       | node.settings config raft (root)
-                        | node.settings   | kafka config security.access security.login text raft frame tls (root)
-                        | node.rules      | link.status network
-            handlers    | api             | health schema share kafka storage config client telemetry security.access
-                        |                 | security.login security.quota text frame (root) balance offsets link.status mirror
-                        |                 | delay delay.intake clock
-                        | http            | metrics health schema share topic kafka config client manual telemetry
-                        |                 | security.access security.login security.quota text proto tls (root) schema.rules
-                        |                 | schema.format balance link.status link.message link.failover find security.quota
-            services    | metrics         | health balance kafka config client security.access tls link.status link.report network
-                        | balance         | kafka config client text (root)
-                        | health          | backup kafka config client security.access text link.status link.report network
-                        | find            | schema kafka client security.access security.login security.quota text (root)
-                        |                 | schema.rules schema.format backup config
-                        | backup          | kafka storage config client security.access (root) clock
-                        | delay           | topic kafka config client delay.header (root) delay.intake clock
-                        | delay.intake    | schema kafka config delay.header text clock
-                        | schema          | topic kafka mirror config security.access (root) schema.cache schema.rules
-                        |                 | schema.format
-                        | share           | topic kafka config client (root)
-                        | transaction     | kafka proto (root)
-            links       | link            | link.control link.status kafka mirror link.message
-                        |                 | link.failover link.sync link.fetch link.reverse security.login text
-                        | link.reverse    | link.control link.status topic kafka mirror link.source link.message config
-                        |                 | client text link.report (root)
-                        | link.failover   | link.control link.status topic kafka mirror compare link.source link.message
-                        |                 | client text link.report (root)
-                        | link.sync       | link.status kafka mirror compare link.source storage config client link.report
-                        |                 | security.access security.quota text (root)
-                        | link.control    | kafka mirror link.source link.message client text link.report (root)
-                        | link.fetch      | link.status topic kafka mirror compare link.source config client link.report (root)
-                        |                 | clock
-                        | link.status     | kafka config client text link.report link.source
-            topics      | topic           | kafka storage config client (root)
-            connections | kafka           | config client telemetry security.access security.login security.quota text
-                        |                 | proto frame tls (root) offsets link.report link.message clock network
-            copies      | mirror          | compare config client text (root)
-                        | compare         | client (root)
-                        | link.source     | client link.report (root)
-                        | link.message    | client
-            support     | storage         | config (root)
-                        | offsets         | (root)
-                        | config          | security.login text
-                        | network         | proto raft (root)
-                        | clock           | client
-                        | client          | text schema.format
-                        | delay.header    | text
-                        | manual          |
-                        | telemetry       |
-                        | link.report     |
-            security    | security.access | text (root)
-                        | security.login  | text tls (root)
-                        | security.quota  | text (root)
-            values      | text            | schema.format
-                        | proto           |
-            transport   | raft            | frame tls (root)
-                        | frame           |
-                        | tls             | (root)
-                        | (root)          |
-            registry    | schema.cache    | schema.rules schema.format
-                        | schema.rules    | schema.format
-                        | schema.format   |
+            assembly  | node                  | node.recovery node.data node.settings node.rules
+                      | node.container        | node.data node.settings
+                      | node.recovery         | node.data node.settings
+                      | node.data             | node.settings
+                      | node.settings         |
+                      | node.rules            |
+            features  | feature.share         | feature.console feature.schema
+                      | feature.find          | feature.console feature.schema
+                      | feature.console       | feature.schema
+                      | feature.delay         | feature.schema
+                      | feature.schema        |
+                      | feature.backup        | feature.copy.batch
+                      | feature.copy          | feature.copy.batch
+                      | feature.copy.link     | feature.copy.mirror feature.copy.compare feature.copy.batch
+                      | feature.copy.mirror   | feature.copy.compare feature.copy.batch
+                      | feature.copy.compare  |
+                      | feature.copy.batch    |
+                      | feature.balance       |
+                      | feature.tier          |
+                      | feature.telemetry     |
+            handlers  | broker.extension      | broker.api broker.http broker.metrics broker.health broker.admin
+                      | broker.api            | broker.health broker.admin
+                      | broker.http           | broker.metrics broker.health
+                      | broker.metrics        | broker.health
+                      | broker.health         |
+                      | broker.admin          |
+                      | broker.transaction    |
+                      | broker.recordio       |
+            broker    | broker.connection     | broker
+                      | broker                | broker.offsets broker.network broker.clock
+                      | broker.objectstore    |
+                      | broker.offsets        |
+                      | broker.network        |
+                      | broker.clock          |
+            protocol  | admin                 | admin.message admin.field
+                      | common.rules          | admin.report
+                      | admin.report          | admin.field
+                      | admin.message         |
+                      | admin.field           |
+            common    | common.config         | common.security.login common.text
+                      | common.kafkaclient    |
+                      | common.record         | common.text
+                      | common.security.access | common.text
+                      | common.security.login | common.text
+                      | common.security.quota | common.text
+                      | common.text           |
+                      | proto                 |
+            transport | raft                  | frame tls (root)
+                      | frame                 |
+                      | tls                   | (root)
+                      | (root)                |
+            registry  | schema.cache          | schema.rules schema.format
+                      | schema.rules          | schema.format
+                      | schema.format         |
             """);
 
     /** RocksDB's own words, which are the same everywhere. */
@@ -162,7 +147,7 @@ class ArchitectureTest {
             "RecordTally|BatchCut");
 
     @ArchTest
-    static final ArchRule theNodeHasOneRecordReader = onlyTheTopicPackageCalls(
+    static final ArchRule theNodeHasOneRecordReader = onlyRecordIoCalls(
                     READ_RECORDS,
                     "(PartitionReplica\\.read(Async|Below)?|PartitionReader\\.read|DecompressionBudget\\.read|RecordStream\\.open"
                             + "|(\\.|Memory|Abstract)Records\\.records|RecordBatch\\.(streamingI|i)terator)")
@@ -180,17 +165,17 @@ class ArchitectureTest {
             "RecordsPage");
 
     @ArchTest
-    static final ArchRule theNodeHasOneRecordWriter = onlyTheTopicPackageCalls(
+    static final ArchRule theNodeHasOneRecordWriter = onlyRecordIoCalls(
                     WRITE_RECORDS,
                     "(PartitionReplica\\.append|ProduceRequestData\\.<init>|MemoryRecords\\.(with\\w+|builder))")
             .because("RecordWriter and OutgoingBatch keep a write within the destination's max.message.bytes");
 
-    private static ArchRule onlyTheTopicPackageCalls(String exceptions, String methods) {
+    private static ArchRule onlyRecordIoCalls(String exceptions, String methods) {
         return noClasses()
                 .that()
                 .resideInAPackage("io.barnabas.net..")
                 .and()
-                .resideOutsideOfPackage("io.barnabas.net.topic")
+                .resideOutsideOfPackage("io.barnabas.net.broker.recordio")
                 .and()
                 .haveNameNotMatching(".*\\.(" + exceptions + ")(\\$.*)?")
                 .should()
@@ -249,15 +234,60 @@ class ArchitectureTest {
         assertThat(NET.upwardImports()).as("imports that point up in the table").isEmpty();
     }
 
-    @ArchTest
-    static void thePictureShowsTheLayersOfTheTable(JavaClasses unused) throws IOException {
-        List<String> picture = Files.readAllLines(Path.of("../docs/contribute/architecture.md")).stream()
-                .filter(line -> line.matches("\\| [a-z]+ +\\|.*"))
-                .map(line -> line.split("\\|", -1))
-                .map(cells -> (cells[1] + cells[2]).strip().replaceAll(" +", " "))
-                .toList();
+    private static DescribedPredicate<JavaAccess<?>> accessTo(String description, String target) {
+        return DescribedPredicate.describe(
+                description, access -> access.getTarget().getFullName().matches(target));
+    }
 
-        assertThat(picture).isEqualTo(NET.layers());
+    @ArchTest
+    static final ArchRule tagsAreDeclaredInTheTables = noClasses()
+            .that()
+            .haveNameNotMatching("io.barnabas.net.admin.(AdminApis|field.Tags)")
+            .should()
+            .accessTargetWhere(accessTo("a tag is created", "io.barnabas.net.admin.field.Tag.<init>.*"))
+            .because("AdminApis lists the admin requests, and Tags the other tagged fields");
+
+    @ArchTest
+    static final ArchRule onlyTagsTouchTaggedFields = noClasses()
+            .that()
+            .haveNameNotMatching("io.barnabas.net.admin.field.Tag")
+            .should()
+            .accessTargetWhere(accessTo(
+                    "tagged fields are read or written", ".*\\.(unknownTaggedFields\\(\\)|RawTaggedField\\..*)"))
+            .because("a field without a Tag is missing from the tables, and from the golden messages");
+
+    /** These timers belong to one connection, and end with it. */
+    private static final String CONNECTION_TIMERS = "io.barnabas.net.raft.(HeartbeatSender|StallWatch)";
+
+    @ArchTest
+    static final ArchRule periodicTasksUseTheRunner = noClasses()
+            .that()
+            .resideInAnyPackage("io.barnabas.metadata..", "io.barnabas.log..", "io.barnabas.net..")
+            .and()
+            .haveNameNotMatching(CONNECTION_TIMERS)
+            .should()
+            .accessTargetWhere(
+                    accessTo(
+                            "a periodic executor is created or used",
+                            ".*\\.(scheduleAtFixedRate|scheduleWithFixedDelay|new\\w*Scheduled\\w+|ScheduledThreadPoolExecutor.<init>)\\(.*|java.util.Timer\\..*"))
+            .because("an executor drops a periodic task at its first exception; TaskRunner retries it and reports it");
+
+    /** The packages of Kafka and Ratis that are no public API, by their own names. */
+    private static final String INTERNAL =
+            "org.apache.kafka.*\\.internals?|org.apache.ratis.*\\.(impl|segmented|leader)";
+
+    @ArchTest
+    static void everyInternalPackageOfALibraryThatIsUsedIsListed(JavaClasses classes) throws IOException {
+        String page = Files.readString(Path.of("../docs/contribute/library-internals.md"));
+
+        assertThat(classes.stream()
+                        .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                        .map(dependency -> dependency.getTargetClass().getPackageName())
+                        .filter(name -> name.matches(INTERNAL))
+                        .map(name -> "`" + name.replaceFirst("org.apache.(kafka|ratis).", "") + "`")
+                        .distinct())
+                .isNotEmpty()
+                .allMatch(page::contains, "is listed in library-internals.md");
     }
 
     @ArchTest
@@ -267,7 +297,11 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "io.barnabas.metadata..", "io.barnabas.log..", "io.barnabas.net.kafka..", "io.barnabas.net.api..")
+                    "io.barnabas.metadata..",
+                    "io.barnabas.log..",
+                    "io.barnabas.net.broker",
+                    "io.barnabas.net.broker.connection..",
+                    "io.barnabas.net.broker.api..")
             .because("commands talk to a cluster as any Kafka client does");
 
     @ArchTest

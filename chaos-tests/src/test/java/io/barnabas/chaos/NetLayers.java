@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** A table of the imports that are allowed between the packages of {@code io.barnabas.net}, from the top layer down. */
+/**
+ * A table of the layers of {@code io.barnabas.net}, from the top down. A package may import all lower layers, and those packages of
+ * its own layer that its row names. The table of admin requests may also name the value types of higher layers.
+ */
 final class NetLayers {
 
     private static final String NET = "io.barnabas.net";
@@ -43,7 +46,7 @@ final class NetLayers {
     SortedSet<String> violations(JavaClasses classes) {
         SortedSet<String> violations = new TreeSet<>();
         for (JavaClass origin : classes) {
-            if (!isInNet(origin)) {
+            if (!isInNet(origin) || origin.getSimpleName().equals("package-info")) {
                 continue;
             }
             String from = rowOf(origin);
@@ -53,7 +56,7 @@ final class NetLayers {
             }
             for (Dependency dependency : origin.getDirectDependenciesFromSelf()) {
                 JavaClass target = dependency.getTargetClass().getBaseComponentType();
-                if (isInNet(target) && !mayImport(from, rowOf(target))) {
+                if (isInNet(target) && !mayImport(from, rowOf(target)) && !isAdminMessage(from, target)) {
                     violations.add(from + " -> " + rowOf(target) + " in " + origin.getSimpleName());
                 }
             }
@@ -71,15 +74,17 @@ final class NetLayers {
         return upward;
     }
 
-    /** Returns each layer's name followed by its packages, separated by single spaces. */
-    List<String> layers() {
-        Map<String, String> lines = new LinkedHashMap<>();
-        rows.forEach((name, row) -> lines.put(row.layer(), lines.getOrDefault(row.layer(), row.layer()) + " " + name));
-        return List.copyOf(lines.values());
+    private boolean mayImport(String from, String to) {
+        List<String> layers = rows.values().stream().map(Row::layer).distinct().toList();
+        return from.equals(to)
+                || rows.get(from).imports().contains(to)
+                || rows.containsKey(to)
+                        && layers.indexOf(rows.get(to).layer())
+                                > layers.indexOf(rows.get(from).layer());
     }
 
-    private boolean mayImport(String from, String to) {
-        return from.equals(to) || rows.get(from).imports().contains(to);
+    private static boolean isAdminMessage(String from, JavaClass target) {
+        return from.equals("admin") && target.getPackageName().matches(".*\\.(rules|message)");
     }
 
     private static boolean isInNet(JavaClass type) {

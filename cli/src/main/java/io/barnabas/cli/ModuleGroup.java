@@ -1,6 +1,7 @@
 package io.barnabas.cli;
 
 import io.barnabas.cli.shared.CommandFailedException;
+import io.barnabas.cli.shared.ModuleCommands;
 import java.util.Map;
 import java.util.ServiceLoader;
 import picocli.CommandLine;

@@ -1,6 +1,6 @@
 package io.barnabas.chaos.command;
 
-import io.barnabas.cli.ModuleCommands;
+import io.barnabas.cli.shared.ModuleCommands;
 import java.util.List;
 
 /** The commands of {@code barnabas chaos}. */

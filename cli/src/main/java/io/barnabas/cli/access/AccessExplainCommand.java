@@ -4,7 +4,7 @@ import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.cli.shared.Program;
 import io.barnabas.cli.shared.Schedules;
-import io.barnabas.net.broker.security.access.AccessQuestion;
+import io.barnabas.net.common.security.access.AccessQuestion;
 import io.barnabas.net.common.text.HostText;
 import java.io.PrintWriter;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package io.barnabas.cli.bench;
 
-import io.barnabas.cli.ModuleCommands;
+import io.barnabas.cli.shared.ModuleCommands;
 import java.util.List;
 
 /** The commands of {@code barnabas bench}. */

@@ -11,7 +11,7 @@ import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.common.text.Controls;
 import java.time.Duration;
 import java.util.HashMap;

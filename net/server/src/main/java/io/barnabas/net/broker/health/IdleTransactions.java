@@ -7,7 +7,7 @@ import io.barnabas.net.admin.field.ReportJson;
 import io.barnabas.net.admin.field.Tags;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.broker.health.rules.IdleTransaction;
-import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.security.access.Access;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;

@@ -7,7 +7,7 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
 /** Selects the first entries from a position on, up to a number of bytes, from a scan that finds them in no order. */
-public final class Page implements Consumer<Entry> {
+final class Page implements Consumer<Entry> {
 
     private static final Comparator<Entry> BY_OFFSET = Comparator.comparingLong(Entry::offset);
 

@@ -1,5 +1,7 @@
 package io.barnabas.net.common.text;
 
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+
 /** Converts between a user's login and the form that people type: {@code anna}, or {@code User:anna} as in Kafka's tools. */
 public final class PrincipalText {
     /** The prefix of every client's principal. */
@@ -35,5 +37,14 @@ public final class PrincipalText {
 
     private static boolean startsWith(String text, String type) {
         return text.regionMatches(true, 0, type, 0, type.length());
+    }
+
+    /** Splits a principal that the metadata has stored, such as {@code User:anna}, at its first colon. */
+    public static KafkaPrincipal stored(String principal) {
+        int colon = principal.indexOf(':');
+        if (colon < 0) {
+            throw new IllegalArgumentException("'" + principal + "' is not a principal; expected TYPE:NAME");
+        }
+        return new KafkaPrincipal(principal.substring(0, colon), principal.substring(colon + 1));
     }
 }

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * The metadata backups that precede deletions of uploaded topics, because a deletion also removes the groups' positions. The
  * node that receives the request takes the backup. The deletion waits until it is in memory, but not for the store.
  */
-public final class FinalBackups implements AutoCloseable {
+final class FinalBackups implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(FinalBackups.class);
     private static final Duration CAPTURE_TIMEOUT = Duration.ofSeconds(10);
@@ -45,7 +45,7 @@ public final class FinalBackups implements AutoCloseable {
         }
     }
 
-    public FinalBackups(Broker broker, ClusterStorage storage) {
+    FinalBackups(Broker broker, ClusterStorage storage) {
         this.broker = broker;
         this.storage = storage;
     }

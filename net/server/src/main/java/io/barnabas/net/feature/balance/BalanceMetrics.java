@@ -21,7 +21,7 @@ import java.util.Optional;
  * sum over all nodes is the cluster. All are gauges of what the metadata and the last round say, so they go on after a
  * failover. A counter of ended moves would not: the metadata keep only the last ones.
  */
-public final class BalanceMetrics {
+final class BalanceMetrics {
 
     private static final Progress NO_RUN = new Progress(false, 0, 0, 0, 0, 0, 0, 0);
     private static final Moves NO_MOVES = new Moves(0, 0, 0, Map.of(), List.of());
@@ -29,7 +29,7 @@ public final class BalanceMetrics {
     private BalanceMetrics() {}
 
     /** Returns the metrics of a node that does not lead the quorum. */
-    public static List<MetricSnapshot> zeros() {
+    static List<MetricSnapshot> zeros() {
         return of(Optional.empty(), Optional.empty(), List.of());
     }
 
@@ -39,7 +39,7 @@ public final class BalanceMetrics {
      * @param report the report of the last round; empty when the balancer is off and has nothing to do
      * @param history the moves that have ended last, from the metadata
      */
-    public static List<MetricSnapshot> ofLeader(Mode mode, Optional<BalanceReport> report, List<Move> history) {
+    static List<MetricSnapshot> ofLeader(Mode mode, Optional<BalanceReport> report, List<Move> history) {
         return of(Optional.of(mode), report, history);
     }
 

@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.util.Map;
 
 /** Serves the files of the console, which come with the node. */
-public final class AssetsPage implements Page {
+final class AssetsPage implements Page {
 
     private static final String FILES = "/io/barnabas/net/feature/console/assets";
     private static final Map<String, String> TYPES = Map.of(

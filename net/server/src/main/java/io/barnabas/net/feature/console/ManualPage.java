@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Serves the manual of this version. */
-public final class ManualPage implements Page {
+final class ManualPage implements Page {
 
-    public static final String PATH = "/manual/";
+    static final String PATH = "/manual/";
 
     @Override
     public Reply answer(PageRequest request) throws RefusedException, IOException {

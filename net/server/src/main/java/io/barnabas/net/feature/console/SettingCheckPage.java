@@ -10,24 +10,24 @@ import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
-import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.common.config.rules.SettingLosses;
+import io.barnabas.net.common.security.access.AccessControl;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /** Says what a change of a topic's setting would delete or put at risk, by the rule that the commands use. It changes nothing. */
-public final class SettingCheckPage implements Page {
+final class SettingCheckPage implements Page {
 
-    public static final String PATH = "/api/v1/setting-check";
+    static final String PATH = "/api/v1/setting-check";
 
     private final Broker broker;
     private final AccessControl control;
 
-    public SettingCheckPage(Broker broker, AccessControl control) {
+    SettingCheckPage(Broker broker, AccessControl control) {
         this.broker = broker;
         this.control = control;
     }

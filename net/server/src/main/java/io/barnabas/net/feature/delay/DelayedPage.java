@@ -15,19 +15,19 @@ import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.Questions;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
-import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.security.access.AccessControl;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Shows how many records wait for their delivery to a topic. */
-public final class DelayedPage implements Page {
+final class DelayedPage implements Page {
 
-    public static final String PATH = "/api/v1/delayed";
+    static final String PATH = "/api/v1/delayed";
 
     private final Broker broker;
     private final AccessControl control;
 
-    public DelayedPage(Broker broker, AccessControl control) {
+    DelayedPage(Broker broker, AccessControl control) {
         this.broker = broker;
         this.control = control;
     }

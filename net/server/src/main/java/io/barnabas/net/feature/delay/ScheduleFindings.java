@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Reports scheduled records that are not delivered in time. These are warnings: a cause in the cluster has its own finding. */
-public final class ScheduleFindings {
+final class ScheduleFindings {
 
     private static final long MAX_OVERDUE_MS = 30_000;
 
     private ScheduleFindings() {}
 
-    public static List<Finding> of(Map<Integer, NodeReport> reports) {
+    static List<Finding> of(Map<Integer, NodeReport> reports) {
         List<Finding> findings = new ArrayList<>();
         new TreeMap<>(reports)
                 .forEach((node, report) -> new TreeMap<>(report.schedules()).forEach((name, condition) -> {

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /** The metrics of delayed delivery, which the leader of each schedule topic reports under the name of its target. */
-public final class ScheduleMetrics {
+final class ScheduleMetrics {
 
     private ScheduleMetrics() {}
 
     /** @param schedules the conditions by the name of the schedule topic */
-    public static List<MetricSnapshot> of(Map<String, ScheduleCondition> schedules) {
+    static List<MetricSnapshot> of(Map<String, ScheduleCondition> schedules) {
         Family waiting = new Family(Metric.DELAYED_WAITING);
         Family refused = new Family(Metric.DELAYED_REFUSED);
         Family overdue = new Family(Metric.DELAYED_OVERDUE);

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the waiting records of a schedule topic that this node leads. */
-public final class WaitingRecordsHandler implements AdminHandler<ScheduleMessages.Request, ScheduleMessages.Page> {
+final class WaitingRecordsHandler implements AdminHandler<ScheduleMessages.Request, ScheduleMessages.Page> {
 
     private static final int MAX_RECORDS = 1_000;
     private static final int MAX_CHARACTERS = 1_000;
@@ -28,7 +28,7 @@ public final class WaitingRecordsHandler implements AdminHandler<ScheduleMessage
     private final Broker broker;
     private final Schedulers schedulers;
 
-    public WaitingRecordsHandler(Broker broker, Schedulers schedulers) {
+    WaitingRecordsHandler(Broker broker, Schedulers schedulers) {
         this.broker = broker;
         this.schedulers = schedulers;
     }

@@ -9,9 +9,9 @@ import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.Questions;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
-import io.barnabas.net.broker.security.access.AccessControl;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.common.record.HeadersJson;
+import io.barnabas.net.common.security.access.AccessControl;
 import io.barnabas.net.feature.console.RecordsAnswer;
 import io.barnabas.net.feature.console.ValuesPage;
 import io.barnabas.net.feature.find.rules.FindQuestion;
@@ -32,9 +32,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the records of a topic by key or header, and returns them in the form of the {@link RecordsPage}. */
-public record FindPage(Broker broker, AccessControl control, SchemaRegistry schemas) implements Page {
+record FindPage(Broker broker, AccessControl control, SchemaRegistry schemas) implements Page {
 
-    public static final String PATH = "/api/v1/find";
+    static final String PATH = "/api/v1/find";
 
     @Override
     public Reply answer(PageRequest httpRequest) throws RefusedException, IOException, InterruptedException {

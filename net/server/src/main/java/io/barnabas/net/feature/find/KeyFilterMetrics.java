@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The metrics of the key filters on a node's disks, for leaders and followers alike. */
-public final class KeyFilterMetrics {
+final class KeyFilterMetrics {
 
     private KeyFilterMetrics() {}
 
-    public static List<MetricSnapshot> of(Collection<PartitionReplica> replicas) {
+    static List<MetricSnapshot> of(Collection<PartitionReplica> replicas) {
         Map<String, Long> filterBytes = new TreeMap<>();
         Map<String, Long> unfilteredBytes = new TreeMap<>();
         for (PartitionReplica replica : replicas) {

@@ -2,8 +2,8 @@ package io.barnabas.net.feature.find;
 
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.net.broker.Broker;
-import io.barnabas.net.broker.security.quota.ClientQuotas;
-import io.barnabas.net.broker.security.quota.QuotaKey;
+import io.barnabas.net.common.security.quota.ClientQuotas;
+import io.barnabas.net.common.security.quota.QuotaKey;
 import io.barnabas.net.feature.find.rules.FindQuestion.LeaderPart;
 import io.barnabas.net.feature.find.rules.FindRequest;
 import io.barnabas.net.feature.find.rules.Findings;

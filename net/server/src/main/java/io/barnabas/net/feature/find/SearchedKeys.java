@@ -1,6 +1,6 @@
 package io.barnabas.net.feature.find;
 
-import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.feature.find.rules.FindQuestion;
 import io.barnabas.net.feature.find.rules.FindRequest;
 import io.barnabas.net.feature.find.rules.Findings;

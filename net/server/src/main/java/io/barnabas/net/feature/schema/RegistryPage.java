@@ -9,7 +9,7 @@ import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RegistryRoute;
 import io.barnabas.net.broker.http.Reply;
-import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.security.access.AccessControl;
 import io.barnabas.net.proto.PageAnswer;
 import io.barnabas.net.schema.rules.RegistryApi;
 import io.barnabas.net.schema.rules.RegistryError;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Serves the schema registry's API, forwards changes to the node that leads {@code _schemas}, and tries again while that topic
  * elects a leader.
  */
-public final class RegistryPage implements Page {
+final class RegistryPage implements Page {
     /** The registry's place on {@code http.listener}; at {@code schema.registry.listener} it has no prefix. */
     private static final Logger CHANGES = LoggerFactory.getLogger("io.barnabas.audit.changes");
 
@@ -48,7 +48,7 @@ public final class RegistryPage implements Page {
     private final SchemaRegistry registry;
     private final AccessControl control;
 
-    public RegistryPage(Broker broker, SchemaRegistry registry, AccessControl control) {
+    RegistryPage(Broker broker, SchemaRegistry registry, AccessControl control) {
         this.broker = broker;
         this.registry = registry;
         this.control = control;

@@ -6,7 +6,7 @@ import io.barnabas.net.broker.http.Page;
 import io.barnabas.net.broker.http.PageRequest;
 import io.barnabas.net.broker.http.RefusedException;
 import io.barnabas.net.broker.http.Reply;
-import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.security.access.AccessControl;
 import io.barnabas.net.schema.format.SchemaChanges;
 import io.barnabas.net.schema.format.SchemaId;
 import io.barnabas.net.schema.rules.RegistryException;
@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 
 /** The page that shows what changed between two schemas, and whether each reads the records of the other. */
-public final class SchemaChangesPage implements Page {
-    public static final String PATH = "/api/v1/schema-changes";
+final class SchemaChangesPage implements Page {
+    static final String PATH = "/api/v1/schema-changes";
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -25,7 +25,7 @@ public final class SchemaChangesPage implements Page {
     /** Bounds the memory and the processors that comparisons take. */
     private final Semaphore comparing = new Semaphore(1, true);
 
-    public SchemaChangesPage(SchemaRegistry registry, AccessControl control) {
+    SchemaChangesPage(SchemaRegistry registry, AccessControl control) {
         this.registry = registry;
         this.control = control;
     }

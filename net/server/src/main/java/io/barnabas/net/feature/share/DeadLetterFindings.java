@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Reports records that a share group has given up, and that cannot be written to its dead letter topic. */
-public final class DeadLetterFindings {
+final class DeadLetterFindings {
 
     private DeadLetterFindings() {}
 
-    public static List<Finding> of(Map<Integer, NodeReport> reports) {
+    static List<Finding> of(Map<Integer, NodeReport> reports) {
         return new TreeMap<>(reports)
                 .entrySet().stream()
                         .flatMap(report ->

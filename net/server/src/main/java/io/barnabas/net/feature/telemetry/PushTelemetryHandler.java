@@ -12,12 +12,12 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.shaded.com.google.protobuf.InvalidProtocolBufferException;
 
 /** PushTelemetry (KIP-714): receives the metrics that a client reports. */
-public final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData, PushTelemetryResponseData> {
+final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData, PushTelemetryResponseData> {
 
     private final Broker broker;
     private final ClientReports reports;
 
-    public PushTelemetryHandler(Broker broker, ClientReports reports) {
+    PushTelemetryHandler(Broker broker, ClientReports reports) {
         this.broker = broker;
         this.reports = reports;
     }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The source of this node's {@link StorageCondition}, which it takes from the store's counters, the download cache and the backup. */
-public record StorageConditions(MetadataQuorum quorum, ClusterStorage storage, PartitionHost host) {
+record StorageConditions(MetadataQuorum quorum, ClusterStorage storage, PartitionHost host) {
 
     public Optional<StorageCondition> now() {
         return StorageLayout.url(quorum.image())

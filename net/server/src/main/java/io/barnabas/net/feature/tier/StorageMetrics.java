@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /** The metrics of a node's remote storage: its requests, and the tiered partitions that it leads. */
-public final class StorageMetrics {
+final class StorageMetrics {
 
     private final List<MetricSnapshot> all = new ArrayList<>();
     private final Map<String, Map<Integer, RemoteCondition>> topics = new TreeMap<>();
@@ -37,7 +37,7 @@ public final class StorageMetrics {
     }
 
     /** Returns the metrics; none when the cluster has no {@code storage.url}. */
-    public static List<MetricSnapshot> of(Broker broker, Optional<StorageCondition> node, boolean byPartition) {
+    static List<MetricSnapshot> of(Broker broker, Optional<StorageCondition> node, boolean byPartition) {
         if (node.isEmpty()) {
             return List.of();
         }

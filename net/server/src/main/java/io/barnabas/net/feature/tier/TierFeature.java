@@ -4,7 +4,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.extension.Extensions;
 import io.barnabas.net.broker.extension.Feature;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
-import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.security.access.AccessControl;
 
 /**
  * The reports on tiered storage.

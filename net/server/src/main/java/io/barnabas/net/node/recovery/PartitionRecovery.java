@@ -12,7 +12,7 @@ import io.barnabas.net.broker.PartitionEnds;
 import io.barnabas.net.broker.health.HealthCheck;
 import io.barnabas.net.broker.health.rules.Cause;
 import io.barnabas.net.broker.health.rules.PartitionHealth;
-import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.node.recovery.rules.Loss;
 import io.barnabas.net.node.recovery.rules.PartitionChoice;
 import java.time.Duration;

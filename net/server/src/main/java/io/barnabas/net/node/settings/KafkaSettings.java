@@ -8,7 +8,6 @@ import static io.barnabas.net.node.settings.KafkaBroker.items;
 import static io.barnabas.net.node.settings.KafkaBroker.nameOf;
 import static io.barnabas.net.node.settings.KafkaBroker.prefixOf;
 
-import io.barnabas.net.broker.security.login.Mechanisms;
 import io.barnabas.net.common.config.HostPort;
 import io.barnabas.net.common.config.ListenerAddress;
 import io.barnabas.net.common.config.ListenerKey;
@@ -16,6 +15,7 @@ import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.config.SecurityKeys;
 import io.barnabas.net.common.config.Setting;
 import io.barnabas.net.common.config.Voter;
+import io.barnabas.net.common.security.login.Mechanisms;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

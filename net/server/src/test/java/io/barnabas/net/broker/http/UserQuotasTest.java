@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.metadata.rules.access.QuotaEntity;
 import io.barnabas.metadata.rules.access.Quotas;
-import io.barnabas.net.broker.security.quota.ClientQuotas;
-import io.barnabas.net.broker.security.quota.QuotaKey;
+import io.barnabas.net.common.security.quota.ClientQuotas;
+import io.barnabas.net.common.security.quota.QuotaKey;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;

@@ -16,7 +16,7 @@ import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.NoPeers;
-import io.barnabas.net.broker.security.quota.ClientQuotas;
+import io.barnabas.net.common.security.quota.ClientQuotas;
 import io.barnabas.net.feature.find.rules.FindQuestion;
 import io.barnabas.net.feature.find.rules.FindRequest;
 import io.barnabas.net.feature.find.rules.Findings;

@@ -7,8 +7,9 @@ import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.broker.security.login.DelegationTokens;
 import io.barnabas.net.common.config.SecurityKeys;
+import io.barnabas.net.common.security.login.DelegationTokens;
+import io.barnabas.net.common.text.PrincipalText;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,6 @@ import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.CreateDelegationTokenResponse;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.common.utils.internals.SecurityUtils;
 
 /** CreateDelegationToken (KIP-48): creates a token for the client, or for another owner (KIP-373). */
 public final class CreateDelegationTokenHandler
@@ -86,8 +86,8 @@ public final class CreateDelegationTokenHandler
                         context.apiVersion(),
                         0,
                         Errors.NONE,
-                        SecurityUtils.parseKafkaPrincipal(token.owner()),
-                        SecurityUtils.parseKafkaPrincipal(token.requester()),
+                        PrincipalText.stored(token.owner()),
+                        PrincipalText.stored(token.requester()),
                         token.issuedMs(),
                         token.expiresMs(),
                         token.maxMs(),

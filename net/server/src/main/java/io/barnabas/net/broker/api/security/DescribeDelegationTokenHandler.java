@@ -7,7 +7,8 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
-import io.barnabas.net.broker.security.access.Access;
+import io.barnabas.net.common.security.access.Access;
+import io.barnabas.net.common.text.PrincipalText;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -68,8 +69,8 @@ public final class DescribeDelegationTokenHandler
             DelegationToken token, byte[] hmac) {
         TokenInformation information = new TokenInformation(
                 token.id(),
-                SecurityUtils.parseKafkaPrincipal(token.owner()),
-                SecurityUtils.parseKafkaPrincipal(token.requester()),
+                PrincipalText.stored(token.owner()),
+                PrincipalText.stored(token.requester()),
                 token.renewers().stream()
                         .map(SecurityUtils::parseKafkaPrincipal)
                         .toList(),

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The metrics of links, which only the leader of the metadata quorum reports. A figure that is unknown has no series. */
-public final class LinkMetrics {
+final class LinkMetrics {
 
     private LinkMetrics() {}
 
-    public static List<MetricSnapshot> of(List<LinkStatus> links) {
+    static List<MetricSnapshot> of(List<LinkStatus> links) {
         Family conditions = new Family(Metric.LINK_CONDITION);
         Family lag = new Family(Metric.LINK_LAG);
         Family records = new Family(Metric.LINK_LAG_RECORDS);

@@ -14,7 +14,7 @@ import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.FakeReplica;
 import io.barnabas.net.broker.connection.testing.Requests;
-import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.security.access.AccessControl;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.net.InetSocketAddress;

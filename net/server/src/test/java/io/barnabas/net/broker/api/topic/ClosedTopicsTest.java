@@ -12,7 +12,7 @@ import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.group.ConsumerGroupHeartbeatHandler;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
-import io.barnabas.net.broker.security.access.AccessControl;
+import io.barnabas.net.common.security.access.AccessControl;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,0 +1,223 @@
+package io.barnabas.net.common.security.login;
+
+import io.barnabas.net.Causes;
+import io.barnabas.net.tls.ListenerTls;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.security.sasl.SaslException;
+import javax.security.sasl.SaslServer;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.security.authenticator.SaslInternalConfigs;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The authentication state of one connection, and the principal that it belongs to.
+ *
+ * <pre>
+ *   Unknown --mechanism chosen--> Proving --proven--> Known --mechanism chosen again--> Proving
+ *                                    \                                                    |
+ *                                     `--wrong--> Refused <---wrong, or another principal-'
+ * </pre>
+ */
+public final class Login {
+
+    private static final int LONGEST_NAME = 100;
+
+    /** The longest session of a token, so that its end can be counted in nanoseconds. */
+    private static final Duration LONGEST_SESSION = Duration.ofDays(3_650);
+
+    private final Optional<Mechanisms> mechanisms;
+    private volatile State state;
+    private volatile String claimed = "";
+
+    private sealed interface State {
+
+        /** The client has not begun to log in. */
+        record Unknown() implements State {}
+
+        /**
+         * A SASL exchange is under way.
+         *
+         * @param bare whether the client sends SASL tokens without a request around them, as clients from before Kafka 1.0
+         *     do
+         */
+        record Proving(String mechanism, SaslServer server, boolean bare, Optional<Known> before) implements State {}
+
+        /**
+         * The client is authenticated, or need not be.
+         *
+         * @param mechanism the SASL mechanism; empty when the principal comes from the connection itself
+         * @param untilNs when the session expires, in the time of {@link System#nanoTime}; empty for never
+         * @param delegated whether the client has logged in with a delegation token
+         */
+        record Known(Supplier<String> principal, String mechanism, Optional<Long> untilNs, boolean delegated)
+                implements State {}
+
+        /** The client has failed to authenticate. */
+        record Refused() implements State {}
+    }
+
+    /**
+     * The server's answer to one step of the exchange.
+     *
+     * @param token the next token for the client
+     * @param session how long the session lasts that this step has begun; zero for no end
+     * @param silent whether the client expects no answer, as after the last bare token of GSSAPI
+     */
+    public record Step(byte[] token, Duration session, boolean silent) {}
+
+    private Login(Optional<Mechanisms> mechanisms, State state) {
+        this.mechanisms = mechanisms;
+        this.state = state;
+    }
+
+    /** The login of a connection whose client need not authenticate, or has done so by a certificate. */
+    public static Login known(Supplier<String> principal) {
+        return new Login(Optional.empty(), new State.Known(principal, "", Optional.empty(), false));
+    }
+
+    /** The login of a connection whose client has to authenticate. */
+    public static Login by(Mechanisms mechanisms) {
+        return new Login(Optional.of(mechanisms), new State.Unknown());
+    }
+
+    /** Whether a request of that API is accepted now; when not, the connection ends. */
+    public boolean admits(ApiKeys key) {
+        return switch (key) {
+            case API_VERSIONS, SASL_HANDSHAKE, SASL_AUTHENTICATE -> !isRefused();
+            default ->
+                state instanceof State.Known known
+                        && known.untilNs()
+                                .map(until -> until - System.nanoTime() > 0)
+                                .orElse(true);
+        };
+    }
+
+    /** Whether the client has failed to authenticate, which ends the connection. */
+    public boolean isRefused() {
+        return state instanceof State.Refused;
+    }
+
+    /** Whether the client is authenticated, or need not be. */
+    public boolean isKnown() {
+        return state instanceof State.Known;
+    }
+
+    /** The principal, such as {@code User:anna}. */
+    public String principal() {
+        return state instanceof State.Known known ? known.principal().get() : ListenerTls.ANONYMOUS;
+    }
+
+    /** The principal, if the client has proven it by credentials of its own: not anonymous, and not by a delegation token. */
+    public Optional<String> ownPrincipal() {
+        return state instanceof State.Known known && !known.delegated()
+                ? Optional.of(known.principal().get()).filter(name -> !name.equals(ListenerTls.ANONYMOUS))
+                : Optional.empty();
+    }
+
+    /** The user name that the client claims, on one line for the log; empty while it has not named one. */
+    public String claimed() {
+        return LoginAudit.oneLine(claimed, LONGEST_NAME);
+    }
+
+    /** Whether a user of the claimed name exists. */
+    boolean claimsUser() {
+        return mechanisms.isPresent() && !mechanisms.get().proofs(claimed).isEmpty();
+    }
+
+    /** Whether checking the client's proof may need a request to an outside party, the issuer of a token. */
+    public boolean asksOthers() {
+        return state instanceof State.Proving proving && proving.mechanism().equals(Mechanisms.OAUTHBEARER);
+    }
+
+    /** The mechanisms that the client may choose; none when the connection has no SASL. */
+    public List<String> mechanisms() {
+        return mechanisms.map(Mechanisms::names).orElse(List.of());
+    }
+
+    /** How long the client waits for the answer that its login has failed. */
+    public Duration failureDelay() {
+        return mechanisms.map(Mechanisms::failureDelay).orElse(Duration.ZERO);
+    }
+
+    /** Whether the next frame is a bare SASL token and no request. */
+    public boolean takesBareTokens() {
+        return state instanceof State.Proving proving && proving.bare();
+    }
+
+    /** Begins an exchange with the mechanism that the client has chosen. */
+    public void choose(String mechanism, boolean bare) throws LoginFailedException {
+        Optional<State.Known> before = state instanceof State.Known known ? Optional.of(known) : Optional.empty();
+        if (before.isPresent() && !before.get().mechanism().equals(mechanism)) {
+            throw refused("a client that re-authenticates must use the same mechanism", null);
+        }
+        try {
+            state = new State.Proving(
+                    mechanism, mechanisms.orElseThrow().begin(mechanism, name -> claimed = name), bare, before);
+        } catch (SaslException e) {
+            throw refused(Causes.message(e), e);
+        }
+    }
+
+    /** Evaluates the client's next token. */
+    public Step goOn(byte[] token) throws LoginFailedException {
+        if (!(state instanceof State.Proving proving)) {
+            throw refused("the client must choose a mechanism first", null);
+        }
+        try {
+            // Pipelined steps run on several threads, and a SaslServer must not mix the names and credentials of two.
+            synchronized (proving.server()) {
+                byte[] challenge = proving.server().evaluateResponse(token);
+                return new Step(
+                        challenge == null ? new byte[0] : challenge,
+                        proving.server().isComplete() ? proven(proving) : Duration.ZERO,
+                        challenge == null && proving.bare());
+            }
+        } catch (SaslException | SaslAuthenticationException e) {
+            if (proving.mechanism().equals(Mechanisms.GSSAPI)) {
+                throw refused(
+                        "the Kerberos ticket was rejected; see the node's log (GSSAPI)",
+                        mechanisms.flatMap(Mechanisms::kerberos).orElseThrow().explained(e));
+            }
+            throw refused("user, password or token is wrong (" + proving.mechanism() + ")", e);
+        }
+    }
+
+    private Duration proven(State.Proving proving) throws LoginFailedException {
+        String principal = "User:" + proving.server().getAuthorizationID();
+        if (proving.before().isPresent()
+                && !proving.before().get().principal().get().equals(principal)) {
+            throw refused("a client that re-authenticates must be the same user", null);
+        }
+        boolean delegated =
+                proving.server().getNegotiatedProperty(ScramLoginModule.TOKEN_AUTH_CONFIG) instanceof String flag
+                        && Boolean.parseBoolean(flag);
+        Duration session = session(proving.server());
+        state = new State.Known(
+                () -> principal,
+                proving.mechanism(),
+                session.isZero() ? Optional.empty() : Optional.of(System.nanoTime() + session.toNanos()),
+                delegated);
+        return session;
+    }
+
+    /** Returns how long the session lasts: the shorter of the node's limit and the remaining lifetime of the token. */
+    private Duration session(SaslServer server) {
+        long longest = mechanisms.orElseThrow().longestSession().toMillis();
+        if (server.getNegotiatedProperty(SaslInternalConfigs.CREDENTIAL_LIFETIME_MS_SASL_NEGOTIATED_PROPERTY_KEY)
+                instanceof Long expiresMs) {
+            long left = Math.clamp(expiresMs - mechanisms.orElseThrow().nowMs(), 1, LONGEST_SESSION.toMillis());
+            return Duration.ofMillis(longest == 0 ? left : Math.min(left, longest));
+        }
+        return Duration.ofMillis(longest);
+    }
+
+    private LoginFailedException refused(String message, @Nullable Throwable cause) {
+        state = new State.Refused();
+        return new LoginFailedException(message, cause);
+    }
+}
