@@ -123,6 +123,13 @@ groups:
         annotations:
           summary: "A transaction that no coordinator knows blocks read_committed consumers"
           description: "It never ends by itself. 'barnabas status' shows the partition and the command that aborts it."
+      - alert: BackgroundTaskFails
+        expr: sum(barnabas_health_findings{kind="task_failing"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A background task of a node keeps failing, or is stuck"
+          description: "'barnabas status' shows the node, the task and its last error."
       - alert: FilesAreSetAside
         expr: sum(barnabas_health_findings{kind="set_aside"}) > 0
         for: 1h
