@@ -159,7 +159,10 @@ class TaskRunnerTest {
         task.interrupt().get();
 
         assertThat(stopped).succeedsWithin(Duration.ofSeconds(30));
-        assertThat(List.of(served, waiting, task.runNow())).allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(List.of(served, waiting, task.runNow()))
+                .allSatisfy(request -> assertThat(request)
+                        .failsWithin(Duration.ofSeconds(30))
+                        .withThrowableOfType(ExecutionException.class));
         assertThat(runs).hasValue(0);
     }
 }
