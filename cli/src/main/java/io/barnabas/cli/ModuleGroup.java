@@ -20,7 +20,8 @@ abstract class ModuleGroup implements Runnable {
             name = "bench",
             description = "Benchmark a Barnabas cluster, or any other cluster that speaks the Kafka protocol.",
             mixinStandardHelpOptions = true,
-            synopsisSubcommandLabel = "COMMAND")
+            synopsisSubcommandLabel = "COMMAND",
+            footer = {"", "Examples:", "  barnabas bench produce", "  barnabas bench end-to-end"})
     static final class Bench extends ModuleGroup {
 
         @Override

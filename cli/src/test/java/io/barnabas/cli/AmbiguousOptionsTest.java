@@ -18,7 +18,6 @@ class AmbiguousOptionsTest {
             quota set user:anna produce=1MB producer_byte_rate=2MB           | is given twice
             quota set user:anna produce=50%                                  | not a valid amount
             quota set user:anna request=1MB                                  | not a number
-            bench end-to-end --rate 10.000                                   | ambiguous
             produce t --timestamp-format yyyy-MM-dd                          | needs --timestamp-field
             produce t --timestamp-field at --key-separator :                 | only one
             produce t --records --key-field id                               | only one

@@ -4,8 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.cli.testing.BarnabasExtension;
+import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.metrics.LogMetrics;
+import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.BrokerSettings;
+import io.barnabas.net.broker.RecordMemory;
 import io.barnabas.net.broker.connection.Api;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.NodeKeys;
@@ -203,7 +207,18 @@ final class Offers {
         BrokerSettings settings = NodeConfig.of(
                         Path.of(""), Map.of("node.id", "1", "log.dirs", "data", "quorum.voters", "1@localhost:9192"))
                 .broker();
-        Map<Class<?>, Object> answers = Map.of(BrokerSettings.class, settings, int.class, 1);
+        Map<Class<?>, Object> answers = Map.of(
+                BrokerSettings.class,
+                settings,
+                int.class,
+                1,
+                RecordMemory.class,
+                RecordMemory.of(1 << 30, DecompressionBudget.alone()),
+                PartitionHost.class,
+                Proxy.newProxyInstance(
+                        Offers.class.getClassLoader(),
+                        new Class<?>[] {PartitionHost.class},
+                        (_, _, _) -> new LogMetrics()));
         // The handlers are created and never called.
         Broker broker = (Broker) Proxy.newProxyInstance(
                 Offers.class.getClassLoader(),
