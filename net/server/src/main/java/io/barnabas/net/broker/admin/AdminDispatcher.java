@@ -33,7 +33,7 @@ public final class AdminDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(AdminDispatcher.class);
     private static final Logger AUDIT = LoggerFactory.getLogger("io.barnabas.audit.changes");
 
-    /** Shorter than the timeout of commands, which then learn the cause. */
+    /** A failover may take almost this long, and its command waits a minute. */
     private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(55);
 
     private final Broker broker;
@@ -105,9 +105,20 @@ public final class AdminDispatcher {
             }
             AdminApi<?, ?> similar = first.get().api();
             Call call = new Call(context, message, () -> ordinary.handle(context, message));
+            Served<?, ?> row = null;
             try {
-                return (CompletionStage<A>) dispatch(rowOf(similar, message), call);
+                row = rowOf(similar, message);
+                return (CompletionStage<A>) dispatch(row, call);
             } catch (AdminException e) {
+                if (isAudited(row == null ? similar : row.api(), context)) {
+                    audit(
+                            context,
+                            row == null
+                                    ? "an unknown request about "
+                                            + similar.carrier().feature()
+                                    : row.api().toString(),
+                            ", rejected");
+                }
                 return (CompletionStage<A>) refuse(similar, e, call);
             }
         }
@@ -132,11 +143,16 @@ public final class AdminDispatcher {
         Q request = api.requestIn(call.message());
         boolean isHere = api.routing() != AdminApi.Routing.QUORUM_LEADER || broker.leadsQuorum();
         CompletionStage<ApiMessage> response = isHere ? carryOut(row, request, call) : forward(api, call);
-        if (api.permission() == AdminApi.Permission.ALTER_CLUSTER && !PeerRequests.isFromPeer(call.context())) {
+        if (isAudited(api, call.context())) {
             response.thenAccept(done -> audit(api, request, call.context(), done));
         }
         // The connection cancels the stage when the client leaves, and the change must be logged all the same.
         return response.toCompletableFuture().copy();
+    }
+
+    /** The node that the client has asked logs an order, and not the one that it forwards it to. */
+    private static boolean isAudited(AdminApi<?, ?> api, RequestContext context) {
+        return api.permission() == AdminApi.Permission.ALTER_CLUSTER && !PeerRequests.isFromPeer(context);
     }
 
     private static boolean isAllowed(AdminApi.Permission permission, Access access) {
@@ -207,11 +223,15 @@ public final class AdminDispatcher {
         } catch (AdminException _) {
             outcome = ", rejected";
         }
+        audit(context, api.describe(request), outcome);
+    }
+
+    private static void audit(RequestContext context, String order, String outcome) {
         AUDIT.info(
                 "{} from {}: {}{}",
                 context.login().principal(),
                 context.remote().getAddress().getHostAddress(),
-                Controls.line(api.describe(request)),
+                Controls.line(order),
                 outcome);
     }
 }

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.admin.message.Nothing;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** The rules that the dispatcher applies to every admin request. */
 class AdminDispatcherTest {
@@ -117,6 +122,37 @@ class AdminDispatcherTest {
     void aFailureWithoutAPlaceInItsFormatFailsTheKafkaRequest() {
         assertThatThrownBy(() -> send(AdminApis.HEALTH.request(Nothing.INSTANCE)))
                 .hasRootCauseInstanceOf(AdminException.class);
+    }
+
+    @Test
+    void everyOrderIsInTheAuditLogWithItsOutcomeAndNoQueryIs() throws Exception {
+        Logger audit = (Logger) LoggerFactory.getLogger("io.barnabas.audit.changes");
+        Level level = audit.getLevel();
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        audit.setLevel(Level.INFO);
+        audit.addAppender(log);
+        try {
+            send(order());
+            send(AdminApis.LINK_LIST.request(LinkRequest.of("")));
+            send(AdminApis.LINK_PAUSE.request(LinkRequest.of("paris")));
+            for (String json : List.of("{\"action\":\"delete\",\"name\":\"a\",\"body\":7}", "{")) {
+                ApiMessage request = order();
+                AdminApis.LINK_DELETE.carrier().tag().put(request, json);
+                send(request);
+            }
+        } finally {
+            audit.detachAppender(log);
+            audit.setLevel(level);
+        }
+
+        assertThat(log.list)
+                .extracting(line -> line.getFormattedMessage().replaceFirst(".*?: (link|an )", "$1"))
+                .containsExactly(
+                        "link begin_restore paris",
+                        "link pause paris, rejected",
+                        "link delete, rejected",
+                        "an unknown request about links, rejected");
     }
 
     @Test
