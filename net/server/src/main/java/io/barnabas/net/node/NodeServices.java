@@ -103,9 +103,11 @@ public final class NodeServices {
         this.extensions = new Extensions(broker);
         this.health = new HealthCheck(broker, extensions.findings());
         Monitoring monitoring = options.monitoring();
+        // A scrape has a short timeout, and must not wait behind the check of another caller.
+        HealthCheck forMetrics = new HealthCheck(broker, extensions.findings());
         this.metrics = new NodeMetrics(
                 broker,
-                health,
+                forMetrics,
                 extensions.metrics(),
                 monitoring.latencies(),
                 monitoring.connections(),
