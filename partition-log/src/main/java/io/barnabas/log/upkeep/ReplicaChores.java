@@ -39,6 +39,9 @@ public final class ReplicaChores implements AutoCloseable {
      */
     private static final long RECOVERY_POINT_MS = 5_000;
 
+    /** A pass covers all changed replicas, and may have to wait for another one to free a thread. */
+    private static final Duration HANG_TIMEOUT = Duration.ofMinutes(15);
+
     private static final long EARLY_RETENTION_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Worklists<? extends KeptReplica> worklists;
@@ -93,7 +96,9 @@ public final class ReplicaChores implements AutoCloseable {
         filters.start();
         if (pace.flushMode() == FlushMode.ASYNC) {
             Supplier<? extends List<? extends KeptReplica>> written = worklists.newList();
-            tasks.start(new Task("syncing the logs", this::flushPause, () -> flushIfDue(written)), timer);
+            tasks.start(
+                    new Task("syncing the logs", this::flushPause, () -> flushIfDue(written)).hangsAfter(HANG_TIMEOUT),
+                    timer);
         }
         tasks.start(
                 every(
@@ -142,7 +147,9 @@ public final class ReplicaChores implements AutoCloseable {
             long ms,
             Supplier<? extends List<? extends KeptReplica>> replicas,
             Consumer<KeptReplica> chore) {
-        return new Task(name, Duration.ofMillis(ms), () -> forEach(replicas.get(), chore)).delayed();
+        return new Task(name, Duration.ofMillis(ms), () -> forEach(replicas.get(), chore))
+                .delayed()
+                .hangsAfter(HANG_TIMEOUT);
     }
 
     /** A worklist names a replica only once, so the failure of one must not skip the others. */
