@@ -130,11 +130,18 @@ public final class StreamsBench {
         config.put(StreamsConfig.APPLICATION_ID_CONFIG, results.name());
         config.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, settings.guarantee());
         config.put(StreamsConfig.NUM_STREAM_THREADS_CONFIG, settings.threads());
-        config.put(StreamsConfig.REPLICATION_FACTOR_CONFIG, 3);
+        config.put(StreamsConfig.REPLICATION_FACTOR_CONFIG, replicationFactor());
         config.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, 0);
         config.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.ByteArraySerde.class);
         config.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.ByteArraySerde.class);
         return new KafkaStreams(builder.build(), config);
+    }
+
+    /** With more replicas than nodes the application could not create its topics, and the benchmark would wait for it in vain. */
+    private int replicationFactor() {
+        try (Admin admin = cluster.admin()) {
+            return Math.min(3, cluster.get(admin.describeCluster().nodes()).size());
+        }
     }
 
     /** Returns the results a second, from the first to the last. */
