@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.protocol.Errors;
 
 /** Sends {@link SetAsideMessages} to the nodes of a cluster, one at a time. For any thread. */
 final class SetAsideClient implements AutoCloseable {
@@ -92,7 +93,9 @@ final class SetAsideClient implements AutoCloseable {
     }
 
     private static CommandFailedException failure(int node, Exception cause) {
-        return new CommandFailedException("node " + node + ": " + Failures.line(cause));
+        boolean isDenied = cause instanceof AdminException refusal && refusal.isDenied();
+        return new CommandFailedException("node " + node + ": "
+                + (isDenied ? Errors.CLUSTER_AUTHORIZATION_FAILED.message() : Failures.line(cause)));
     }
 
     @Override
