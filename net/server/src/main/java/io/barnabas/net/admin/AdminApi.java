@@ -76,7 +76,7 @@ public final class AdminApi<Q, A> {
         return message;
     }
 
-    /** @throws AdminException when the response has no answer */
+    /** Returns the answer in a response, or throws an {@link AdminException} when it has none. */
     public A answerIn(ApiMessage response) {
         Errors error = Carrier.errorIn(response);
         if (error != Errors.NONE) {
@@ -119,7 +119,7 @@ public final class AdminApi<Q, A> {
         return envelope.actionIn(in(request));
     }
 
-    /** @throws AdminException when the request is invalid */
+    /** Returns the request in a carrier, or throws an {@link AdminException} when it is invalid. */
     public Q requestIn(ApiMessage request) {
         return envelope.readRequest(in(request));
     }

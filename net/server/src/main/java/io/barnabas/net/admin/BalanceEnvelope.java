@@ -25,7 +25,7 @@ public final class BalanceEnvelope extends JsonEnvelope<BalanceRequest, BalanceR
         this.isOrder = isOrder;
     }
 
-    /** @throws AdminException when the text is not a valid request */
+    /** Parses a request, or throws an {@link AdminException} when it is invalid. */
     public static BalanceRequest parse(String json) {
         try {
             BalanceRequest request = REQUESTS.readValue(json, BalanceRequest.class);

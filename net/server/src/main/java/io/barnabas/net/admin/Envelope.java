@@ -20,7 +20,7 @@ interface Envelope<Q, A> {
 
     void writeRequest(Q request, Field to);
 
-    /** @throws AdminException when the request is invalid */
+    /** Returns the request, or throws an {@link AdminException} when it is invalid. */
     Q readRequest(Field from);
 
     void writeAnswer(A answer, Field to);

@@ -23,7 +23,7 @@ final class ReportEnvelopes {
     private ReportEnvelopes() {}
 
     /** A request that is an empty field. */
-    private interface WithoutArguments<A> extends Envelope<Nothing, A> {
+    interface WithoutArguments<A> extends Envelope<Nothing, A> {
 
         @Override
         default void writeRequest(Nothing request, Field to) {

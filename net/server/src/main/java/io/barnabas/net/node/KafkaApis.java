@@ -36,12 +36,12 @@ import io.barnabas.net.broker.api.group.StreamsGroupHeartbeatHandler;
 import io.barnabas.net.broker.api.group.StreamsGroupTopologyDescriptionUpdateHandler;
 import io.barnabas.net.broker.api.group.SyncGroupHandler;
 import io.barnabas.net.broker.api.group.TxnOffsetCommitHandler;
-import io.barnabas.net.broker.api.record.BatchIntake;
 import io.barnabas.net.broker.api.record.DeleteRecordsHandler;
 import io.barnabas.net.broker.api.record.FetchHandler;
 import io.barnabas.net.broker.api.record.ListOffsetsHandler;
 import io.barnabas.net.broker.api.record.OffsetForLeaderEpochHandler;
 import io.barnabas.net.broker.api.record.ProduceHandler;
+import io.barnabas.net.broker.api.record.TopicIntake;
 import io.barnabas.net.broker.api.security.AlterClientQuotasHandler;
 import io.barnabas.net.broker.api.security.AlterUserScramCredentialsHandler;
 import io.barnabas.net.broker.api.security.CreateAclsHandler;
@@ -108,7 +108,7 @@ public final class KafkaApis {
 
     /** The decisions that features make for the broker's own handlers. */
     record Hooks(
-            BatchIntake intake, Function<TopicInfo, CompletableFuture<Void>> beforeDeleting, NodeChecks settings) {}
+            TopicIntake intake, Function<TopicInfo, CompletableFuture<Void>> beforeDeleting, NodeChecks settings) {}
 
     /**
      * Returns the table of all APIs, for a broker whose features do no background work.

@@ -4,7 +4,7 @@ import io.barnabas.metadata.rules.access.AccessRules;
 import io.barnabas.net.admin.AdminApis;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.config.NodeChecks;
-import io.barnabas.net.broker.api.record.BatchIntake;
+import io.barnabas.net.broker.api.record.TopicIntake;
 import io.barnabas.net.broker.api.topic.SetAsideRequests;
 import io.barnabas.net.broker.connection.ApiTable;
 import io.barnabas.net.broker.connection.RequestLatencies;
@@ -145,12 +145,12 @@ public final class NodeServices {
     }
 
     /** Copies take batches as they are. Other topics check them against their schedule's rules and their schemas. */
-    private BatchIntake intake(SchemaRegistry schemas) {
+    private TopicIntake intake(SchemaRegistry schemas) {
         SchemaValidation validation =
                 new SchemaValidation(schemas, () -> broker.quorum().image().clusterId());
         return new CopyIntake(
                 broker.quorum(),
-                (topic, _, _) -> new BatchIntake.Append(ScheduleIntake.validator(broker, validation, topic)));
+                (topic, _, _) -> new TopicIntake.Append(ScheduleIntake.validator(broker, validation, topic)));
     }
 
     Options options() {

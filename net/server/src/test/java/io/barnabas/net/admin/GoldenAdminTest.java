@@ -53,7 +53,7 @@ class GoldenAdminTest {
     private static final List<String> FILES = List.of("e02714ad.txt", "dabc333b.txt", "0.3.0.txt");
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private record Line(String row, String kind, short version, String bytes) {
+    record Line(String row, String kind, short version, String bytes) {
 
         <M extends Message> M into(M message) {
             String latin = URLDecoder.decode(bytes.replace("+", "%2B"), StandardCharsets.ISO_8859_1);

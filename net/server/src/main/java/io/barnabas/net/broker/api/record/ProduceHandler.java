@@ -60,12 +60,12 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
     private static final long NO_APPEND_TIME = -1;
 
     private final Broker broker;
-    private final BatchIntake intake;
+    private final TopicIntake intake;
     private final Partitions partitions;
     private final TransactionVerifier transactions;
     private final TurnedAwayBatches turnedAway = new TurnedAwayBatches(System::nanoTime);
 
-    public ProduceHandler(Broker broker, BatchIntake intake) {
+    public ProduceHandler(Broker broker, TopicIntake intake) {
         this.intake = intake;
         this.broker = broker;
         this.partitions = new Partitions(broker);
@@ -193,18 +193,18 @@ public final class ProduceHandler implements ApiHandler<ProduceRequestData, Prod
     /** Asks the intake how the topic takes the bytes. */
     private void admit(Incoming in, Partitions.Lookup.Led led) {
         switch (intake.decide(led.topic(), led.replica(), in.bytes())) {
-            case BatchIntake.Refuse refusal -> refuse(in, refusal.error(), refusal.message());
-            case BatchIntake.Append _, BatchIntake.Copy _
+            case TopicIntake.Refuse refusal -> refuse(in, refusal.error(), refusal.message());
+            case TopicIntake.Append _, TopicIntake.Copy _
             when lacksTransactionalId(in) ->
                 refuse(in, Errors.INVALID_TXN_STATE, "a transactional batch without a transactional id");
-            case BatchIntake.Append(RecordValidator validator) ->
+            case TopicIntake.Append(RecordValidator validator) ->
                 append(
                         in,
                         led,
                         in.header().map(BatchHeader::recordCount).orElse(0),
                         (producer, held) -> led.replica()
                                 .append(in.bytes(), in.acks(), producer, validator, held.another()::giveBack));
-            case BatchIntake.Copy(List<ByteBuffer> batches) ->
+            case TopicIntake.Copy(List<ByteBuffer> batches) ->
                 append(
                         in,
                         led,
