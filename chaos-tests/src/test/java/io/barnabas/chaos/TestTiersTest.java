@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.properties.HasAnnotations;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import io.barnabas.seeds.OwnPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -187,7 +188,10 @@ class TestTiersTest {
                 "java.lang.Math.random(");
         assertThat(allClasses().filter(type -> calls(type, unseeded)).map(JavaClass::getSimpleName))
                 .as("a test takes its seeds from Seeds, so that every build has the same result")
-                .containsOnly("OwnPorts");
+                .isEmpty();
+        assertThat(calls(new ClassFileImporter().importClass(OwnPorts.class), unseeded))
+                .as("the check finds such a call")
+                .isTrue();
     }
 
     /** After a renaming, the check above would miss the tests that use the new name. */
