@@ -11,7 +11,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The format of the requests about links: {@code {"action": ..., "name": ..., "body": ...}}, answered as in {@link JsonEnvelope}. */
+/**
+ * The format of the requests about links: {@code {"action": ..., "name": ..., "body": ...}}, answered as in
+ * {@link JsonEnvelope}.
+ */
 final class LinkEnvelope<B, A> implements Envelope<LinkRequest<B>, A> {
 
     private final String action;

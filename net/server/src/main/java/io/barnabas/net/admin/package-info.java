@@ -1,4 +1,4 @@
-/** The admin protocol: the requests that Kafka does not have. Start at {@link io.barnabas.net.admin.AdminApis}. */
+/** The admin protocol: the requests that Kafka does not have. Start at {@link AdminApis}. */
 @NullMarked
 package io.barnabas.net.admin;
 

@@ -1,4 +1,4 @@
-/** The parts of a node that every cluster uses. {@link io.barnabas.net.broker.Broker} is their entry point. */
+/** The parts of a node that every cluster uses. {@link Broker} is their entry point. */
 @NullMarked
 package io.barnabas.net.broker;
 

@@ -44,9 +44,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares the admin protocol with messages that earlier releases have written. Each file beside this test is named after its
- * release, and has lines {@code ROW KIND VERSION BYTES} with percent-encoded bytes. Every field has a value, and every constant of
- * an enum occurs. Lines never change: a new row or field gets a line in a file for the next release.
+ * Compares the admin protocol with messages that earlier releases have written. Each file beside this test is named
+ * after its release, and has lines {@code ROW KIND VERSION BYTES} with percent-encoded bytes. Every field has a value,
+ * and every constant of an enum occurs. Lines never change: a new row or field gets a line in a file for the next
+ * release.
  */
 class GoldenAdminTest {
 

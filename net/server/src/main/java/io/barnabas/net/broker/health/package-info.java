@@ -1,5 +1,5 @@
 /**
- * The health check of a cluster. {@link io.barnabas.net.broker.health.HealthCheck} asks every live node what its replicas do, and the
+ * The health check of a cluster. {@link HealthCheck} asks every live node what its replicas do, and the
  * package {@code rules} turns the answers into the verdict that commands, the console and the metrics show.
  */
 @NullMarked

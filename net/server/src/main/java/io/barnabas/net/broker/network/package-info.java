@@ -1,6 +1,6 @@
 /**
- * Measures the network between the nodes. {@link io.barnabas.net.broker.network.NetworkMonitor} probes both ports of every other node,
- * and the probes carry each node's results, so that all nodes know all routes. {@link io.barnabas.net.broker.network.RelayedRpc} sends
+ * Measures the network between the nodes. {@link NetworkMonitor} probes both ports of every other node,
+ * and the probes carry each node's results, so that all nodes know all routes. {@link RelayedRpc} sends
  * requests around a route that has failed.
  */
 @NullMarked

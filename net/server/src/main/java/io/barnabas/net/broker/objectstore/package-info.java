@@ -1,7 +1,6 @@
 /**
- * The object stores of tiered storage: an S3 bucket or a directory. {@link io.barnabas.net.broker.objectstore.StorageUrl} names and
- * opens one, {@link io.barnabas.net.broker.objectstore.GuardedStore} gives its calls their deadlines, and {@link
- * io.barnabas.net.broker.objectstore.StorageProbe} tests it before it is used.
+ * The object stores of tiered storage: an S3 bucket or a directory. {@link StorageUrl} names and
+ * opens one, {@link GuardedStore} gives its calls their deadlines, and {@link StorageProbe} tests it before it is used.
  */
 @NullMarked
 package io.barnabas.net.broker.objectstore;

@@ -1,7 +1,7 @@
 /**
  * Transactions across nodes. A partition's leader and a group's coordinator send requests to the transaction coordinator
- * ({@link io.barnabas.net.broker.transaction.CoordinatorClient}); the transaction coordinator sends transaction markers to the
- * partitions' leaders ({@link io.barnabas.net.broker.transaction.MarkerWriter}). {@link io.barnabas.net.broker.transaction.PeerRpcServer}
+ * ({@link CoordinatorClient}); the transaction coordinator sends transaction markers to the
+ * partitions' leaders ({@link MarkerWriter}). {@link PeerRpcServer}
  * is the other end of both.
  */
 @NullMarked

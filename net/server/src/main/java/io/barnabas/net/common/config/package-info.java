@@ -1,5 +1,5 @@
 /**
- * The settings of nodes, topics and groups, a {@link io.barnabas.net.common.config.Setting} each. The settings pages in
+ * The settings of nodes, topics and groups, a {@link Setting} each. The settings pages in
  * {@code docs/reference} and {@code conf/node.properties} are generated from them.
  */
 @NullMarked

@@ -1,4 +1,4 @@
-/** The client side of the Kafka protocol: requests that nodes and commands send to a node. */
+/** Kafka's clients as nodes and commands use them: with a limit on responses, and for requests that {@code Admin} lacks. */
 @NullMarked
 package io.barnabas.net.common.kafkaclient;
 

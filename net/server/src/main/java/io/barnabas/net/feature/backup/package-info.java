@@ -1,5 +1,5 @@
 /**
- * The backup of the metadata. {@link io.barnabas.net.feature.backup.MetadataBackups} runs on the quorum's leader: it writes backups
+ * The backup of the metadata. {@link MetadataBackups} runs on the quorum's leader: it writes backups
  * beside the tiered topics, thins them out, and purges deleted topics.
  *
  * <pre>

@@ -1,4 +1,4 @@
-/** The HTTP server of a node: its health, its metrics, the console and the API that the console uses. */
+/** The web console, and the HTTP routes for topics, records, nodes and settings. Start at {@link ConsoleFeature}. */
 @NullMarked
 package io.barnabas.net.feature.console;
 

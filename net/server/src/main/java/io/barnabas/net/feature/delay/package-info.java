@@ -1,5 +1,5 @@
 /**
- * Delivers scheduled records. {@link io.barnabas.net.feature.delay.Schedulers} runs a {@code Scheduler} for each schedule topic that the
+ * Delivers scheduled records. {@link Schedulers} runs a {@code Scheduler} for each schedule topic that the
  * node leads. That reads the {@code ScheduleLog} into an index in RocksDB, appends the notes that the rules ask for, and has the
  * {@code Target} write the records that are due.
  */

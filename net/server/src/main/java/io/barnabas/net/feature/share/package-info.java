@@ -1,4 +1,4 @@
-/** Share groups (KIP-932), which read a topic as a queue. Start at {@link io.barnabas.net.feature.share.ShareFeature}. */
+/** Share groups (KIP-932), which read a topic as a queue. Start at {@link ShareFeature}. */
 @NullMarked
 package io.barnabas.net.feature.share;
 

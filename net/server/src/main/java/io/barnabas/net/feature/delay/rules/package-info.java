@@ -1,7 +1,7 @@
 /**
- * The decisions of delayed delivery. A {@link io.barnabas.net.feature.delay.rules.Schedule} is the state that the log of a schedule topic
- * adds up to; the {@link io.barnabas.net.feature.delay.rules.Dispatcher} decides which notes its leader appends to that log, and a {@link
- * io.barnabas.net.feature.delay.rules.Delivery} how the records of one intent reach their partition.
+ * The decisions of delayed delivery. A {@link Schedule} is the state that the log of a schedule topic adds up to; the
+ * {@link Dispatcher} decides which notes its leader appends to that log, and a {@link Delivery} how the records of one
+ * intent reach their partition.
  */
 @NullMarked
 package io.barnabas.net.feature.delay.rules;

@@ -24,7 +24,10 @@ public final class NodeLinkReports {
 
     private NodeLinkReports() {}
 
-    /** Returns the report; empty if this node does not know the link. It reads all mirror partitions, and must not run on an event loop. */
+    /**
+     * Returns the report; empty if this node does not know the link. It reads all mirror partitions, and must not run
+     * on an event loop.
+     */
     public static Optional<NodeLinkReport> of(Broker broker, LinkReporters reporters, UUID linkId) {
         MetadataImage image = broker.quorum().image();
         return image.links()

@@ -1,6 +1,6 @@
 /**
- * The status of links. {@link io.barnabas.net.feature.copy.link.status.LinkSurvey} asks all nodes for their reports, the package
- * {@code rules} turns them into one status for each link, and {@link io.barnabas.net.feature.copy.link.status.LinkCheckpoints} stores a
+ * The status of links. {@link LinkSurvey} asks all nodes for their reports, the package
+ * {@code rules} turns them into one status for each link, and {@link LinkCheckpoints} stores a
  * summary in the metadata.
  */
 @NullMarked

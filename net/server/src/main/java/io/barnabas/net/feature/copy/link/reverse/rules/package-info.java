@@ -1,6 +1,6 @@
 /**
- * Decides what a reverse does on the old cluster. {@link io.barnabas.net.feature.copy.link.reverse.rules.ReversePlan} selects the topics, and
- * {@link io.barnabas.net.feature.copy.link.reverse.rules.ReverseMachine} takes the steps.
+ * Decides what a reverse does on the old cluster. {@link ReversePlan} selects the topics, and
+ * {@link ReverseMachine} takes the steps.
  */
 @NullMarked
 package io.barnabas.net.feature.copy.link.reverse.rules;
