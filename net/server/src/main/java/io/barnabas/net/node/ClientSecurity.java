@@ -45,14 +45,15 @@ final class ClientSecurity {
                 Math.min(SecurityKeys.DELEGATION_CHECK_MS.in(config.broker().explicit()), LONGEST_PAUSE.toMillis());
         AtomicBoolean proposing = new AtomicBoolean();
         return new Task("removing expired delegation tokens", Duration.ofMillis(pauseMs), () -> {
-            long nowMs = clock.expiryMs();
-            boolean due =
-                    quorum.image().security().tokens().values().stream().anyMatch(token -> token.isExpired(nowMs));
-            if (due && quorum.status().leader() == config.nodeId() && proposing.compareAndSet(false, true)) {
-                quorum.propose(new MetadataCommand.RemoveExpiredDelegationTokens(nowMs))
-                        .whenComplete((result, error) -> proposing.set(false));
-            }
-        });
+                    long nowMs = clock.expiryMs();
+                    boolean due = quorum.image().security().tokens().values().stream()
+                            .anyMatch(token -> token.isExpired(nowMs));
+                    if (due && proposing.compareAndSet(false, true)) {
+                        quorum.propose(new MetadataCommand.RemoveExpiredDelegationTokens(nowMs))
+                                .whenComplete((result, error) -> proposing.set(false));
+                    }
+                })
+                .onlyWhile(() -> quorum.status().leader() == config.nodeId());
     }
 
     static ClientQuotas quotas(NodeConfig config, MetadataQuorum quorum, SettingsWatch watch) {
