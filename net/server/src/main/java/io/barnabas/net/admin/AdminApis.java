@@ -76,7 +76,7 @@ public final class AdminApis {
 
     public static final AdminApi<Nothing, TaskProblem.All> TASK_PROBLEMS = row(
             "task problems",
-            carrier(DESCRIBE_LOG_DIRS, 2, 10_160, "reports on tasks"),
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_160, "reports on tasks"),
             DESCRIBE_CLUSTER,
             CHOSEN_NODE,
             new JsonEnvelope<>(Nothing.class, TaskProblem.All.class));

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,9 +37,12 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsPartition;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -94,7 +98,7 @@ class GoldenAdminTest {
         Set<String> exact = new HashSet<>();
         for (Line line : lines()) {
             Pair pair = rewrite(line);
-            if (bytes(pair.golden(), line).equals(bytes(pair.written(), line))) {
+            if (encode(pair.written(), line.version()).equals(line.bytes())) {
                 exact.add(line.toString());
             }
         }
@@ -104,6 +108,29 @@ class GoldenAdminTest {
                 .containsAll(rows().keySet().stream()
                         .flatMap(row -> Stream.of(row + " request", row + " answer"))
                         .toList());
+    }
+
+    /** In a version without an error code, a denial would look like a release that does not know the request. */
+    @Test
+    void aUserWithoutThePermissionIsToldSo() {
+        List<AdminApi<?, ?>> onlyBetweenNodes = List.of(AdminApis.NODE_LOAD, AdminApis.NODE_LINK_REPORT);
+        for (AdminApi<?, ?> api : AdminApis.all()) {
+            if (api.permission() != AdminApi.Permission.PER_TOPIC && !onlyBetweenNodes.contains(api)) {
+                short version = api.carrier().version();
+                ApiMessage refused = AbstractRequest.parseRequest(
+                                api.carrier().key(),
+                                version,
+                                MessageUtil.toByteBufferAccessor(api.carrier().newRequest(), version))
+                        .request
+                        .getErrorResponse(Errors.CLUSTER_AUTHORIZATION_FAILED.exception())
+                        .data();
+                ApiMessage received = new Line("", "", version, encode(refused, version)).into(api.emptyResponse());
+
+                assertThat(catchThrowableOfType(AdminException.class, () -> api.answerIn(received)))
+                        .as(api.toString())
+                        .matches(AdminException::isDenied);
+            }
+        }
     }
 
     @Test
@@ -219,8 +246,17 @@ class GoldenAdminTest {
         return new Pair(golden, written);
     }
 
-    private static ByteBuffer bytes(Message message, Line line) {
-        return MessageUtil.toByteBufferAccessor(message, line.version()).buffer();
+    /** Returns the last word of a line. For a new line, print it for the row's {@code request} and {@code withAnswer}. */
+    static String encode(Message message, short version) {
+        StringBuilder text = new StringBuilder();
+        for (byte next :
+                Utils.toArray(MessageUtil.toByteBufferAccessor(message, version).buffer())) {
+            text.append(
+                    next > ' ' && next < 127 && next != '%'
+                            ? Character.toString(next)
+                            : "%" + HexFormat.of().withUpperCase().toHexDigits(next));
+        }
+        return text.toString();
     }
 
     /** A later release may add fields to JSON, and append numbers. */
