@@ -15,6 +15,8 @@
 
   <properties>
     <barnabas.home>${project.basedir}/../target/${distribution}</barnabas.home>
+    <!-- As the launcher does: Kafka Streams writes the numbers in its names in the digits of the locale. -->
+    <test.locale>-Duser.language=en</test.locale>
   </properties>
 
   <dependencies>
