@@ -193,8 +193,8 @@ final class ClusterParts {
         Membership member = new Membership(
                 quorum,
                 context.tasks(),
-                control, // After a recovery the configured voters have no vote, and get no entries before they
-                // register.
+                control,
+                // After a recovery the configured voters have no vote, and get no entries before they register.
                 config.isVoter() && !recovery.own().isRecovered(),
                 config.sessionTimeout(),
                 new MetadataCommand.RegisterNode(
