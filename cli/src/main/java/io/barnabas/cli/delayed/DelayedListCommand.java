@@ -7,6 +7,7 @@ import io.barnabas.net.admin.message.ScheduleMessages.Entry;
 import io.barnabas.net.admin.message.ScheduleMessages.Page;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.common.text.Controls;
+import io.barnabas.net.common.text.Words;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -129,8 +130,6 @@ final class DelayedListCommand implements Runnable {
 
     private static String cell(String text) {
         String shown = Controls.line(text);
-        return shown.codePointCount(0, shown.length()) <= CELL_CHARACTERS
-                ? shown
-                : shown.substring(0, shown.offsetByCodePoints(0, CELL_CHARACTERS)) + "...";
+        return Words.shortened(shown, CELL_CHARACTERS);
     }
 }

@@ -6,6 +6,7 @@ import io.barnabas.cli.records.RecordText;
 import io.barnabas.cli.shared.ClusterClient;
 import io.barnabas.cli.shared.Output;
 import io.barnabas.net.common.record.BytesText;
+import io.barnabas.net.common.text.Words;
 import io.barnabas.net.schema.format.DecodedRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -116,6 +117,6 @@ final class GroupDeadLettersCommand implements Runnable {
             return text;
         }
         String shown = decoded.map(DecodedRecord.Part::json).orElse(text);
-        return shown.length() <= EXCERPT ? shown : shown.substring(0, EXCERPT) + "...";
+        return Words.shortened(shown, EXCERPT);
     }
 }

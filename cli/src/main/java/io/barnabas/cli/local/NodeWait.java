@@ -3,6 +3,7 @@ package io.barnabas.cli.local;
 import io.barnabas.cli.shared.CommandFailedException;
 import io.barnabas.cli.shared.ProgressWait;
 import io.barnabas.cli.shared.Shutdown;
+import io.barnabas.net.common.text.Words;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -86,7 +87,7 @@ public final class NodeWait {
     /** Returns a line of the log with its time, without level, class and thread. */
     private static String inShort(String line) {
         String told = LOG_LINE.matcher(line).replaceFirst("$1 ");
-        return told.length() > MOST_TOLD ? told.substring(0, MOST_TOLD) + "..." : told;
+        return Words.shortened(told, MOST_TOLD);
     }
 
     /** Returns the last lines of a file that may be long, without stack frames: the reason stands above them. */

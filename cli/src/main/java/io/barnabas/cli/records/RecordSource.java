@@ -7,6 +7,7 @@ import io.barnabas.net.common.text.FieldPath;
 import io.barnabas.net.common.text.TimePattern;
 import io.barnabas.net.common.text.TimeText;
 import io.barnabas.net.common.text.UserText;
+import io.barnabas.net.common.text.Words;
 import io.barnabas.net.schema.format.value.InvalidJsonException;
 import io.barnabas.net.schema.format.value.JsonText;
 import io.barnabas.net.schema.format.value.Surrogates;
@@ -149,6 +150,6 @@ record RecordSource(
     }
 
     static String excerpt(String line) {
-        return line.length() <= EXCERPT ? line : line.substring(0, EXCERPT) + "...";
+        return Words.shortened(line, EXCERPT);
     }
 }

@@ -2,6 +2,7 @@ package io.barnabas.net.broker.objectstore;
 
 import io.barnabas.log.store.ArchivedObjectException;
 import io.barnabas.net.Causes;
+import io.barnabas.net.common.text.Words;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -113,6 +114,6 @@ final class S3Errors {
 
     private static String shortened(String text) {
         String line = text.lines().findFirst().orElse("");
-        return line.length() > MAX_DETAIL ? line.substring(0, MAX_DETAIL) + "..." : line;
+        return Words.shortened(line, MAX_DETAIL);
     }
 }

@@ -54,4 +54,11 @@ public final class Words {
         String first = String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size())));
         return names.size() > MOST_NAMED ? first + " and " + (names.size() - MOST_NAMED) + " more" : first;
     }
+
+    /** Returns the first characters of a text, and three dots if there are more. No character is cut in half. */
+    public static String shortened(String text, int characters) {
+        return text.codePointCount(0, text.length()) <= characters
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, characters)) + "...";
+    }
 }

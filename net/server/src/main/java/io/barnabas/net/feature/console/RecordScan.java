@@ -13,6 +13,7 @@ import io.barnabas.net.common.record.JsonField;
 import io.barnabas.net.common.record.RecordSearch;
 import io.barnabas.net.common.record.RecordSearch.Found;
 import io.barnabas.net.common.text.FieldPath;
+import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.schema.ReadableSchemas;
 import io.barnabas.net.schema.format.DecodedRecord;
 import io.barnabas.net.schema.format.RecordDecoder;
@@ -278,8 +279,7 @@ final class RecordScan {
             path.all(json).stream()
                     .findFirst()
                     .map(FieldPath.Value::text)
-                    .ifPresent(text -> columns.put(
-                            path.path(), text.length() > KEPT_KEY ? text.substring(0, KEPT_KEY) + "..." : text));
+                    .ifPresent(text -> columns.put(path.path(), Words.shortened(text, KEPT_KEY)));
         }
         return columns;
     }

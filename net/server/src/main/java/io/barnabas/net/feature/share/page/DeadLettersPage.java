@@ -14,6 +14,7 @@ import io.barnabas.net.broker.http.UserQuotas;
 import io.barnabas.net.common.record.BytesText;
 import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.common.security.access.AccessControl;
+import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.console.LargeRecordsTurn;
 import io.barnabas.net.feature.console.RecordCopies;
 import io.barnabas.net.feature.schema.ReadableSchemas;
@@ -136,7 +137,7 @@ public final class DeadLettersPage implements Page {
     }
 
     private static @Nullable String excerpt(@Nullable String text) {
-        return text == null || text.length() <= EXCERPT ? text : text.substring(0, EXCERPT) + "...";
+        return text == null ? null : Words.shortened(text, EXCERPT);
     }
 
     private static Reply redrive(HttpRedrive cluster, DeadLetterQueue box, Predicate<Letter> wanted)
