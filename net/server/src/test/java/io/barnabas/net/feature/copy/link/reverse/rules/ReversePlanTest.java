@@ -232,4 +232,12 @@ class ReversePlanTest {
         assertThatThrownBy(() -> ReversePlan.forks(old, link, primary, Map.of()))
                 .hasMessageContaining("has deleted topic 'orders'");
     }
+
+    @Test
+    void aTopicThatTheLinkWouldNotMirrorIsNotClosed() {
+        UUID orders = mirrored("orders", 2, "");
+        mirrored("__remote_log_metadata", 2, "");
+
+        assertThat(plan().topics()).containsOnlyKeys(orders);
+    }
 }
