@@ -1,5 +1,6 @@
 package io.barnabas.net.feature.share.rules;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -28,13 +29,14 @@ public final class RedriveProgress {
     /**
      * Restores the state.
      *
-     * @param text as {@link #text} gave it, or empty
+     * @param text as {@link #text} gave it; any other text, as from a client that has reset the offset, names no letters
      * @param position the committed offset
      */
     public RedriveProgress(long position, String text) {
         this.position = position;
-        if (!text.isEmpty()) {
-            for (String range : text.split(",")) {
+        String[] named = text.split(",");
+        if (Arrays.stream(named).allMatch(range -> range.matches("\\d{1,18}(-\\d{1,18})?"))) {
+            for (String range : named) {
                 String[] ends = range.split("-");
                 ranges.put(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
             }

@@ -53,4 +53,12 @@ class RedriveProgressTest {
         }
         assertThat(home.text()).isEmpty();
     }
+
+    @Test
+    void theMetadataOfAnotherClientNamesNoLetters() {
+        RedriveProgress progress = new RedriveProgress(3, "7,reset by anna");
+
+        assertThat(progress.contains(2)).isTrue();
+        assertThat(progress.contains(7)).isFalse();
+    }
 }
