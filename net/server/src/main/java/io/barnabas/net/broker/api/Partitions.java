@@ -8,6 +8,7 @@ import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.offsets.OffsetsView;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.Access;
 import java.util.Optional;
 import java.util.UUID;
@@ -44,7 +45,7 @@ public final class Partitions {
     /** Returns the topic that a request names: by id in versions that have ids, by name in older ones. */
     public Optional<TopicInfo> topic(Uuid id, String name) {
         MetadataImage image = broker.quorum().image();
-        return Uuid.ZERO_UUID.equals(id) ? image.topic(name) : image.topic(toJava(id));
+        return Uuid.ZERO_UUID.equals(id) ? image.topic(name) : image.topic(TopicIds.toJava(id));
     }
 
     /**
@@ -97,7 +98,7 @@ public final class Partitions {
         return OffsetsTopic.of(broker.quorum().image())
                 .filter(topic -> Uuid.ZERO_UUID.equals(id)
                         ? OffsetsTopic.NAME.equals(name)
-                        : topic.id().equals(toJava(id)));
+                        : topic.id().equals(TopicIds.toJava(id)));
     }
 
     private Lookup viewLeader(OffsetsTopic topic, int partition, int clientEpoch) {
@@ -117,15 +118,5 @@ public final class Partitions {
             return new Lookup.Not(Errors.NOT_LEADER_OR_FOLLOWER, NOBODY);
         }
         return new Lookup.View(view.get());
-    }
-
-    /** Converts Kafka's type of id to Java's. */
-    public static UUID toJava(Uuid id) {
-        return new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
-    }
-
-    /** Converts Java's type of id to Kafka's. */
-    public static Uuid toKafka(UUID id) {
-        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 }

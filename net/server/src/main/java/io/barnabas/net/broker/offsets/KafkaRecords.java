@@ -3,6 +3,7 @@ package io.barnabas.net.broker.offsets;
 import com.google.protobuf.ByteString;
 import io.barnabas.metadata.GroupLog;
 import io.barnabas.metadata.rules.group.GroupRecord;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -174,9 +175,7 @@ final class KafkaRecords {
         return partitions.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .map(one -> topic.apply(
-                        new Uuid(
-                                one.getKey().getMostSignificantBits(),
-                                one.getKey().getLeastSignificantBits()),
+                        TopicIds.toKafka(one.getKey()),
                         one.getValue().stream().sorted().toList()))
                 .toList();
     }

@@ -11,6 +11,7 @@ import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.metadata.rules.image.FeatureLevels;
 import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.Access;
 import io.barnabas.net.common.security.access.AccessControl;
 import java.net.InetSocketAddress;
@@ -38,11 +39,11 @@ class OffsetsTopicLookupTest {
     void readingTakesThePermissionForTheTopicByNameAndById() {
         Access describer = allowed(Operation.DESCRIBE);
         assertThat(error(describer, Uuid.ZERO_UUID, OffsetsTopic.NAME)).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
-        assertThat(error(describer, Partitions.toKafka(ID), "")).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
+        assertThat(error(describer, TopicIds.toKafka(ID), "")).isEqualTo(Errors.TOPIC_AUTHORIZATION_FAILED);
 
         Access reader = allowed(Operation.READ);
         assertThat(error(reader, Uuid.ZERO_UUID, OffsetsTopic.NAME)).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-        assertThat(error(reader, Partitions.toKafka(ID), "")).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(error(reader, TopicIds.toKafka(ID), "")).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     @Test

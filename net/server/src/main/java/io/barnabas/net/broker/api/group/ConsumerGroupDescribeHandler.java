@@ -12,6 +12,7 @@ import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.Access;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData.Assignment;
@@ -127,7 +127,7 @@ public final class ConsumerGroupDescribeHandler
         partitions.forEach((id, indexes) -> {
             Optional<TopicInfo> topic = image.readableTopic(id);
             topic.ifPresent(known -> topics.add(new TopicPartitions()
-                    .setTopicId(new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()))
+                    .setTopicId(TopicIds.toKafka(id))
                     .setTopicName(known.name())
                     .setPartitions(indexes.stream().sorted().toList())));
         });

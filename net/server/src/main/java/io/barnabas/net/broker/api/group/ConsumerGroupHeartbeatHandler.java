@@ -7,6 +7,7 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.Access;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData.TopicPartitions;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
@@ -89,8 +89,7 @@ public final class ConsumerGroupHeartbeatHandler
     private static Map<UUID, Set<Integer>> owned(List<TopicPartitions> topics) {
         Map<UUID, Set<Integer>> owned = new HashMap<>();
         for (TopicPartitions topic : topics) {
-            UUID id = new UUID(
-                    topic.topicId().getMostSignificantBits(), topic.topicId().getLeastSignificantBits());
+            UUID id = TopicIds.toJava(topic.topicId());
             owned.put(id, new TreeSet<>(topic.partitions()));
         }
         return owned;
@@ -119,9 +118,7 @@ public final class ConsumerGroupHeartbeatHandler
                                 .map(known -> access.allowsTopic(Operation.DESCRIBE, known.name()))
                                 .orElse(true))
                         .map(topic -> new ConsumerGroupHeartbeatResponseData.TopicPartitions()
-                                .setTopicId(new Uuid(
-                                        topic.getKey().getMostSignificantBits(),
-                                        topic.getKey().getLeastSignificantBits()))
+                                .setTopicId(TopicIds.toKafka(topic.getKey()))
                                 .setPartitions(
                                         topic.getValue().stream().sorted().toList()))
                         .toList());

@@ -5,9 +5,9 @@ import io.barnabas.metadata.rules.group.GroupResponse;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
@@ -57,9 +57,7 @@ public final class Coordination {
 
     /** Finds a topic whose offsets are committed. Newer versions of the requests name it by its id. */
     static Optional<TopicInfo> topic(MetadataImage image, boolean byId, String name, Uuid id) {
-        return byId
-                ? image.readableTopic(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()))
-                : image.readableTopic(name);
+        return byId ? image.readableTopic(TopicIds.toJava(id)) : image.readableTopic(name);
     }
 
     /** Returns a string of Kafka's, which is null when absent. */

@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.group.GroupRecord.CommittedOffset;
 import io.barnabas.metadata.rules.group.GroupResponse.TopicPartition;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.Access;
 import java.util.Collection;
 import java.util.Comparator;
@@ -162,8 +163,7 @@ final class FetchedOffsets {
     private OffsetFetchResponseTopics named(CommittedOffset offset) {
         UUID id = offset.topicId();
         return byId
-                ? new OffsetFetchResponseTopics()
-                        .setTopicId(new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits()))
+                ? new OffsetFetchResponseTopics().setTopicId(TopicIds.toKafka(id))
                 : new OffsetFetchResponseTopics().setName(offset.topic());
     }
 
@@ -186,10 +186,7 @@ final class FetchedOffsets {
 
     private Optional<String> name(Wanted topic) {
         return byId
-                ? image.readableTopic(new UUID(
-                                topic.topicId().getMostSignificantBits(),
-                                topic.topicId().getLeastSignificantBits()))
-                        .map(TopicInfo::name)
+                ? image.readableTopic(TopicIds.toJava(topic.topicId())).map(TopicInfo::name)
                 : Optional.of(topic.name());
     }
 

@@ -4,12 +4,12 @@ import io.barnabas.metadata.rules.MetadataCommand;
 import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.HashFloodSafe;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.objectstore.StorageLayout;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -163,7 +163,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
                 yield false;
             }
             case Proposals.Answer.Done done -> {
-                result.setTopicId(Partitions.toKafka(command.topicId()));
+                result.setTopicId(TopicIds.toKafka(command.topicId()));
                 if (context.access().quietly().allowsTopic(Operation.DESCRIBE_CONFIGS, command.name())) {
                     fill(result, command);
                 } else {

@@ -7,10 +7,10 @@ import io.barnabas.metadata.rules.image.OffsetsTopic;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.HashFloodSafe;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,7 +94,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
         }
         MetadataImage image = broker.quorum().image();
         return wanted.name() == null
-                ? image.readableTopic(Partitions.toJava(wanted.topicId()))
+                ? image.readableTopic(TopicIds.toJava(wanted.topicId()))
                 : image.readableTopic(wanted.name());
     }
 
@@ -128,7 +128,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
                     : fail(result, Errors.UNKNOWN_TOPIC_OR_PARTITION, "topic '" + wanted.name() + "' does not exist");
         }
         TopicInfo topic = found.get();
-        result.setName(topic.name()).setTopicId(Partitions.toKafka(topic.id()));
+        result.setName(topic.name()).setTopicId(TopicIds.toKafka(topic.id()));
         if (OffsetsTopic.NAME.equals(topic.name())) {
             return fail(result, Errors.INVALID_TOPIC_EXCEPTION, OffsetsTopic.READ_ONLY);
         }

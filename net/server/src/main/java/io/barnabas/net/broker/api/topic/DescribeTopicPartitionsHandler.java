@@ -9,9 +9,9 @@ import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.ClusterView;
 import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.api.HashFloodSafe;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.Access;
 import java.util.Collection;
 import java.util.List;
@@ -103,7 +103,7 @@ public final class DescribeTopicPartitionsHandler
             ClusterView view, TopicInfo topic, int first, int last) {
         DescribeTopicPartitionsResponseTopic described = new HashFloodSafe.DescribedTopic()
                 .setName(topic.name())
-                .setTopicId(Partitions.toKafka(topic.id()))
+                .setTopicId(TopicIds.toKafka(topic.id()))
                 .setIsInternal(OffsetsTopic.NAME.equals(topic.name()));
         for (int number = first; number < last; number++) {
             PartitionInfo partition = topic.partitions().get(number);

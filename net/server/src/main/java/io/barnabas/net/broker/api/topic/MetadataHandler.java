@@ -15,12 +15,12 @@ import io.barnabas.net.broker.ClusterView;
 import io.barnabas.net.broker.api.AuthorizedOperations;
 import io.barnabas.net.broker.api.HashFloodSafe;
 import io.barnabas.net.broker.api.NodeEndpoints;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.Proposals;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.CutOffNode;
 import io.barnabas.net.broker.connection.RequestContext;
 import io.barnabas.net.broker.offsets.OffsetsView;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.Access;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,7 +85,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                 : request.topics().stream()
                         .flatMap(topic -> Uuid.ZERO_UUID.equals(topic.topicId())
                                 ? Optional.ofNullable(topic.name()).flatMap(image::topic).stream()
-                                : image.topic(Partitions.toJava(topic.topicId())).stream());
+                                : image.topic(TopicIds.toJava(topic.topicId())).stream());
         return topics.mapToInt(topic -> topic.partitions().size()).sum() > SHORT_ANSWER_PARTITIONS;
     }
 
@@ -235,7 +235,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
                     .setErrorCode(Errors.INVALID_REQUEST.code());
         }
         Optional<TopicInfo> topic = byId
-                ? view.image().readableTopic(Partitions.toJava(wanted.topicId()))
+                ? view.image().readableTopic(TopicIds.toJava(wanted.topicId()))
                 : view.image().readableTopic(wanted.name());
         // Only clients that may describe a topic learn whether its name is taken; ids cannot be guessed.
         if ((topic.isPresent() || !byId)
@@ -270,7 +270,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequestData, Me
     private static MetadataResponseTopic describe(ClusterView view, TopicInfo topic) {
         MetadataResponseTopic described = new HashFloodSafe.MetadataTopic()
                 .setName(topic.name())
-                .setTopicId(Partitions.toKafka(topic.id()))
+                .setTopicId(TopicIds.toKafka(topic.id()))
                 .setIsInternal(OffsetsTopic.NAME.equals(topic.name()));
         for (PartitionInfo partition : topic.partitions()) {
             ClusterView.PartitionView seen = view.partition(topic, partition);

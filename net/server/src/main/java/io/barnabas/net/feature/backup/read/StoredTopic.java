@@ -2,11 +2,11 @@ package io.barnabas.net.feature.backup.read;
 
 import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.RestoreMark;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.backup.MetadataBackup;
 import io.barnabas.net.feature.backup.rules.BackupEntry;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -23,8 +23,7 @@ public record StoredTopic(BackupEntry.Topic entry, Optional<MetadataBackup> back
 
     /** Whether a topic of a running cluster is this very topic, and not a copy or another one of its name. */
     public boolean hasId(Uuid topicId) {
-        return entry.id()
-                .startsWith(new UUID(topicId.getMostSignificantBits(), topicId.getLeastSignificantBits()).toString());
+        return entry.id().startsWith(TopicIds.toJava(topicId).toString());
     }
 
     /** Whether its records were uploaded. */

@@ -9,10 +9,10 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.HashFloodSafe;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class AlterShareGroupOffsetsHandler
             Optional<TopicInfo> topic = image.topic(asked.topicName()).filter(info -> open);
             AlterShareGroupOffsetsResponseTopic answer =
                     new HashFloodSafe.MovedShareTopic().setTopicName(asked.topicName());
-            topic.ifPresent(info -> answer.setTopicId(Partitions.toKafka(info.id())));
+            topic.ifPresent(info -> answer.setTopicId(TopicIds.toKafka(info.id())));
             for (AlterShareGroupOffsetsRequestPartition partition : asked.partitions()) {
                 Errors error = open ? validationError(topic, partition) : Errors.TOPIC_AUTHORIZATION_FAILED;
                 if (error == Errors.NONE) {

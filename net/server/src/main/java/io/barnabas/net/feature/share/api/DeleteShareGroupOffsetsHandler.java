@@ -6,10 +6,10 @@ import io.barnabas.metadata.rules.group.GroupResponse.SharesForgotten;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -66,7 +66,7 @@ public final class DeleteShareGroupOffsetsHandler
                             .setErrorMessage(error == Errors.NONE ? null : error.message());
                     image.topic(asked.topicName())
                             .filter(info -> error != Errors.TOPIC_AUTHORIZATION_FAILED)
-                            .ifPresent(info -> topic.setTopicId(Partitions.toKafka(info.id())));
+                            .ifPresent(info -> topic.setTopicId(TopicIds.toKafka(info.id())));
                     return topic;
                 })
                 .toList();

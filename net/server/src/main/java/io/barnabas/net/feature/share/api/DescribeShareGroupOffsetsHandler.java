@@ -9,10 +9,10 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.PartitionEnds;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.Access;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -114,7 +114,7 @@ public final class DescribeShareGroupOffsetsHandler
                 boolean open = access.allowsTopic(Operation.DESCRIBE, name);
                 DescribeShareGroupOffsetsResponseTopic answer =
                         new DescribeShareGroupOffsetsResponseTopic().setTopicName(name);
-                topic.filter(info -> open).ifPresent(info -> answer.setTopicId(Partitions.toKafka(info.id())));
+                topic.filter(info -> open).ifPresent(info -> answer.setTopicId(TopicIds.toKafka(info.id())));
                 for (int partition : partitions) {
                     TopicPartition place = new TopicPartition(name, partition);
                     answer.partitions()

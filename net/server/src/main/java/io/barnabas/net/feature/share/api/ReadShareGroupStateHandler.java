@@ -8,11 +8,11 @@ import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.PeerRequests;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.share.partition.SharePlace;
 import io.barnabas.net.feature.share.partition.ShareSessions;
 import io.barnabas.net.feature.share.partition.ShareStates;
@@ -63,7 +63,7 @@ public final class ReadShareGroupStateHandler
     }
 
     private CompletableFuture<ReadStateResult> read(RequestContext context, String group, ReadStateData data) {
-        Optional<TopicInfo> topic = broker.quorum().image().topic(Partitions.toJava(data.topicId()));
+        Optional<TopicInfo> topic = broker.quorum().image().topic(TopicIds.toJava(data.topicId()));
         List<CompletableFuture<PartitionResult>> partitions = data.partitions().stream()
                 .map(partition -> topic.isEmpty()
                         ? CompletableFuture.completedFuture(new PartitionResult()
@@ -108,7 +108,7 @@ public final class ReadShareGroupStateHandler
         ReadShareGroupStateRequestData request = new ReadShareGroupStateRequestData()
                 .setGroupId(group)
                 .setTopics(List.of(new ReadStateData()
-                        .setTopicId(Partitions.toKafka(topic.id()))
+                        .setTopicId(TopicIds.toKafka(topic.id()))
                         .setPartitions(List.of(new ReadShareGroupStateRequestData.PartitionData()
                                 .setPartition(partition)
                                 .setLeaderEpoch(GroupRequest.NO_LEADER)))));

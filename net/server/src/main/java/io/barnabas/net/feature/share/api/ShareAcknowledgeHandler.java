@@ -3,9 +3,9 @@ package io.barnabas.net.feature.share.api;
 import io.barnabas.log.PartitionReplica.Leadership;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.HashFloodSafe;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.share.partition.ShareSession;
 import io.barnabas.net.feature.share.partition.ShareSession.Wanted;
 import io.barnabas.net.feature.share.partition.ShareSessions;
@@ -64,7 +64,7 @@ public final class ShareAcknowledgeHandler
                                 batch.lastOffset(),
                                 batch.acknowledgeTypes(),
                                 request.isRenewAck()));
-                Wanted wanted = new Wanted(Partitions.toJava(topic.topicId()), partition.partitionIndex());
+                Wanted wanted = new Wanted(TopicIds.toJava(topic.topicId()), partition.partitionIndex());
                 outcomes.add(leaders.acknowledge(context, session, wanted, said));
             }
         }
@@ -81,7 +81,7 @@ public final class ShareAcknowledgeHandler
                     outcomes.forEach(outcome -> all.put(outcome.join().partition(), outcome.join()));
                     ShareAcknowledgeTopicResponse topic = new ShareAcknowledgeTopicResponse();
                     for (SharedLeaders.Outcome outcome : all.values()) {
-                        Uuid topicId = Partitions.toKafka(outcome.partition().topicId());
+                        Uuid topicId = TopicIds.toKafka(outcome.partition().topicId());
                         if (!topic.topicId().equals(topicId)) {
                             topic = new HashFloodSafe.AcknowledgedTopic().setTopicId(topicId);
                             response.responses().add(topic);

@@ -2,9 +2,9 @@ package io.barnabas.net.feature.share.api;
 
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.HashFloodSafe;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.share.partition.ShareSession;
 import io.barnabas.net.feature.share.partition.ShareSession.Wanted;
 import io.barnabas.net.feature.share.partition.ShareSessions;
@@ -130,7 +130,7 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
                 ShareSettings.of(broker, group).limits().lockMs());
         ShareFetchableTopicResponse topic = new ShareFetchableTopicResponse();
         for (Map.Entry<Wanted, PartitionData> partition : partitions.entrySet()) {
-            Uuid topicId = Partitions.toKafka(partition.getKey().topicId());
+            Uuid topicId = TopicIds.toKafka(partition.getKey().topicId());
             if (!topic.topicId().equals(topicId)) {
                 topic = new HashFloodSafe.SharedTopic().setTopicId(topicId);
                 response.responses().add(topic);
@@ -168,14 +168,14 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData
     }
 
     private static Wanted wanted(FetchTopic topic, FetchPartition partition) {
-        return new Wanted(Partitions.toJava(topic.topicId()), partition.partitionIndex());
+        return new Wanted(TopicIds.toJava(topic.topicId()), partition.partitionIndex());
     }
 
     private static List<Wanted> forgotten(ShareFetchRequestData request) {
         List<Wanted> forgotten = new ArrayList<>();
         for (ForgottenTopic topic : request.forgottenTopicsData()) {
             topic.partitions()
-                    .forEach(partition -> forgotten.add(new Wanted(Partitions.toJava(topic.topicId()), partition)));
+                    .forEach(partition -> forgotten.add(new Wanted(TopicIds.toJava(topic.topicId()), partition)));
         }
         return forgotten;
     }

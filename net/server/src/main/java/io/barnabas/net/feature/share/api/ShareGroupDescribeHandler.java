@@ -9,10 +9,10 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
 import io.barnabas.net.broker.api.AuthorizedOperations;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.Access;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +108,7 @@ public final class ShareGroupDescribeHandler
         member.assignment()
                 .forEach((id, partitions) -> image.topic(id)
                         .ifPresent(topic -> assigned.add(new TopicPartitions()
-                                .setTopicId(Partitions.toKafka(id))
+                                .setTopicId(TopicIds.toKafka(id))
                                 .setTopicName(topic.name())
                                 .setPartitions(partitions.stream().sorted().toList()))));
         return new Member()

@@ -5,11 +5,11 @@ import io.barnabas.metadata.rules.group.GroupRequest;
 import io.barnabas.metadata.rules.group.GroupResponse.ShareHeartbeatDone;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.KafkaErrors;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.group.Coordination;
 import io.barnabas.net.broker.api.group.JoinGroupHandler;
 import io.barnabas.net.broker.connection.ApiHandler;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,7 +85,7 @@ public final class ShareGroupHeartbeatHandler
         return new Assignment()
                 .setTopicPartitions(partitions.entrySet().stream()
                         .map(topic -> new TopicPartitions()
-                                .setTopicId(Partitions.toKafka(topic.getKey()))
+                                .setTopicId(TopicIds.toKafka(topic.getKey()))
                                 .setPartitions(
                                         topic.getValue().stream().sorted().toList()))
                         .toList());

@@ -5,6 +5,7 @@ import io.barnabas.metadata.rules.access.Operation;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.RequestContext;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.share.partition.ShareSession;
 import io.barnabas.net.feature.share.partition.ShareSession.Wanted;
 import io.barnabas.net.feature.share.partition.SharedPartition;
@@ -38,7 +39,7 @@ final class SharedLeaders {
         return switch (partitions.leader(
                 context.access(),
                 Operation.READ,
-                Partitions.toKafka(wanted.topicId()),
+                TopicIds.toKafka(wanted.topicId()),
                 "",
                 wanted.partition(),
                 ANY_EPOCH)) {

@@ -3,6 +3,7 @@ package io.barnabas.net.feature.share.partition;
 import io.barnabas.metadata.rules.image.FeatureLevels.Feature;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.share.rules.ShareLedger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -139,8 +140,7 @@ final class ProgressClient {
     }
 
     private static Uuid id(SharePlace place) {
-        return new Uuid(
-                place.topicId().getMostSignificantBits(), place.topicId().getLeastSignificantBits());
+        return TopicIds.toKafka(place.topicId());
     }
 
     private <T> CompletableFuture<T> ask(

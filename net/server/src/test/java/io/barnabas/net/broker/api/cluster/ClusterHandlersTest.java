@@ -10,13 +10,13 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.report.ReplicaCondition;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.api.ControlledCluster;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.topic.AlterReplicaLogDirsHandler;
 import io.barnabas.net.broker.api.topic.DescribeLogDirsHandler;
 import io.barnabas.net.broker.api.topic.DescribeTopicPartitionsHandler;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
 import io.barnabas.net.broker.connection.testing.NoPeers;
 import io.barnabas.net.broker.connection.testing.Requests;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -169,7 +169,7 @@ class ClusterHandlersTest {
 
         DescribeTopicPartitionsResponseTopic described =
                 partitions("c", 2_000, null).topics().find("c");
-        assertThat(described.topicId()).isEqualTo(Partitions.toKafka(c.id()));
+        assertThat(described.topicId()).isEqualTo(TopicIds.toKafka(c.id()));
         DescribeTopicPartitionsResponsePartition first = described.partitions().getFirst();
         List<Integer> replicas = c.partitions().getFirst().replicas();
         assertThat(first.leaderId()).isEqualTo(replicas.getFirst());

@@ -9,9 +9,9 @@ import io.barnabas.metadata.rules.access.ResourceKind;
 import io.barnabas.metadata.rules.access.ResourcePattern;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.api.Caller;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.api.group.ConsumerGroupHeartbeatHandler;
 import io.barnabas.net.broker.connection.testing.FakeBroker;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.security.access.AccessControl;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ class ClosedTopicsTest {
                             .setTopicPartitions(List.of()));
 
             assertThat(joined.assignment().topicPartitions()).singleElement().satisfies(topic -> {
-                assertThat(topic.topicId()).isEqualTo(Partitions.toKafka(open.id()));
+                assertThat(topic.topicId()).isEqualTo(TopicIds.toKafka(open.id()));
                 assertThat(topic.partitions()).containsExactly(0, 1);
             });
         }

@@ -8,8 +8,8 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.api.ControlledCluster;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +62,7 @@ class CreateTopicsHandlerTest {
         assertThat(created.partitions())
                 .hasSize(2)
                 .allSatisfy(partition -> assertThat(partition.replicas()).hasSize(2));
-        assertThat(result.topicId()).isEqualTo(version >= 7 ? Partitions.toKafka(created.id()) : Uuid.ZERO_UUID);
+        assertThat(result.topicId()).isEqualTo(version >= 7 ? TopicIds.toKafka(created.id()) : Uuid.ZERO_UUID);
         assertThat(result.numPartitions()).isEqualTo(version >= 5 ? 2 : -1);
         assertThat(result.replicationFactor()).isEqualTo((short) (version >= 5 ? 2 : -1));
         assertThat(result.configs())

@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.api.ControlledCluster;
-import io.barnabas.net.broker.api.Partitions;
 import io.barnabas.net.broker.connection.DropConnectionException;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +69,7 @@ class MetadataHandlerTest {
         assertThat(all.controllerId()).isEqualTo(version >= 1 ? 1 : -1);
         MetadataResponseTopic orders = only(all);
         assertThat(orders.name()).isEqualTo("orders");
-        assertThat(orders.topicId()).isEqualTo(version >= 10 ? Partitions.toKafka(topic.id()) : Uuid.ZERO_UUID);
+        assertThat(orders.topicId()).isEqualTo(version >= 10 ? TopicIds.toKafka(topic.id()) : Uuid.ZERO_UUID);
         assertThat(orders.partitions()).hasSize(2);
         for (MetadataResponsePartition partition : orders.partitions()) {
             List<Integer> replicas =
@@ -115,7 +115,7 @@ class MetadataHandlerTest {
     @NullAndEmptySource
     void findsTopicsById(String name) throws Exception {
         TopicInfo topic = cluster.ledTopic("orders", 1, 1);
-        MetadataResponseTopic found = only(caller.call(handler, 12, withId(name, Partitions.toKafka(topic.id()))));
+        MetadataResponseTopic found = only(caller.call(handler, 12, withId(name, TopicIds.toKafka(topic.id()))));
         assertThat(found.name()).isEqualTo("orders");
 
         Uuid unknown = Uuid.randomUuid();

@@ -8,7 +8,7 @@ import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.broker.api.Caller;
 import io.barnabas.net.broker.api.ControlledCluster;
-import io.barnabas.net.broker.api.Partitions;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -80,7 +80,7 @@ class TopicChangesTest {
     @Test
     void deletesByIdAndNeverItsSuccessor() throws Exception {
         TopicInfo first = cluster.ledTopic("orders", 1, 1);
-        DeleteTopicState byId = new DeleteTopicState().setTopicId(Partitions.toKafka(first.id()));
+        DeleteTopicState byId = new DeleteTopicState().setTopicId(TopicIds.toKafka(first.id()));
         DeletableTopicResult deleted = delete(byId).getFirst();
         assertThat(deleted.name()).isEqualTo("orders");
         assertThat(deleted.errorCode()).isEqualTo(Errors.NONE.code());
@@ -94,7 +94,7 @@ class TopicChangesTest {
 
     @Test
     void refusesAmbiguousDeletions() throws Exception {
-        Uuid id = Partitions.toKafka(cluster.ledTopic("orders", 1, 1).id());
+        Uuid id = TopicIds.toKafka(cluster.ledTopic("orders", 1, 1).id());
         assertThat(delete(
                         new DeleteTopicState().setName("orders").setTopicId(id),
                         new DeleteTopicState(),

@@ -23,6 +23,7 @@ import io.barnabas.net.admin.AdminException;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.net.broker.recordio.OffsetLimits;
 import io.barnabas.net.common.config.LostTopic;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.copy.link.control.LinkCalls;
 import io.barnabas.net.feature.copy.link.message.LinkRequest;
 import io.barnabas.net.feature.copy.link.message.ReverseMessages.Point;
@@ -141,7 +142,7 @@ final class NodeSteps implements ReverseSteps {
     }
 
     private FetchedLog local(TopicInfo topic, int partition) {
-        TopicIdPartition id = new TopicIdPartition(ReversePlan.kafkaId(topic.id()), partition, topic.name());
+        TopicIdPartition id = new TopicIdPartition(TopicIds.toKafka(topic.id()), partition, topic.name());
         return new FetchedLog("the old cluster", id, broker.recordMemory(), (version, request) -> {
             NodeInfo leader = leader(topic, partition);
             return Waiting.of(

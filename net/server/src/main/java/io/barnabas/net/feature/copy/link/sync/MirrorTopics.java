@@ -13,6 +13,7 @@ import io.barnabas.net.common.config.DrainMark;
 import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.copy.link.sync.rules.SourceEvidence;
 import io.barnabas.net.feature.copy.mirror.CopiedTopics;
 import io.barnabas.net.feature.copy.mirror.TopicDestination;
@@ -121,7 +122,7 @@ final class MirrorTopics implements TopicDestination {
                                 .toList(),
                         List.of()))
                 .toList();
-        Uuid id = new Uuid(topic.id().getMostSignificantBits(), topic.id().getLeastSignificantBits());
+        Uuid id = TopicIds.toKafka(topic.id());
         return new TopicDescription(topic.name(), false, partitions, Set.of(), id);
     }
 

@@ -3,6 +3,7 @@ package io.barnabas.net.feature.copy.link.sync;
 import io.barnabas.metadata.rules.image.NodeInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.admin.field.Tags;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.copy.compare.rules.Item;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan;
 import io.barnabas.net.feature.copy.link.sync.rules.OffsetPlan.Position;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -56,9 +56,7 @@ record OffsetRequests(Standby standby, Map<String, TopicInfo> mirrors) {
 
     private OffsetCommitRequestData.OffsetCommitRequestTopic commitTopic(String name) {
         TopicInfo topic = topic(name);
-        return new OffsetCommitRequestData.OffsetCommitRequestTopic()
-                .setTopicId(
-                        new Uuid(topic.id().getMostSignificantBits(), topic.id().getLeastSignificantBits()));
+        return new OffsetCommitRequestData.OffsetCommitRequestTopic().setTopicId(TopicIds.toKafka(topic.id()));
     }
 
     private static Errors firstError(ApiMessage answer) {

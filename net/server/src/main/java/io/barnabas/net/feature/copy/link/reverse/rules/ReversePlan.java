@@ -12,6 +12,7 @@ import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.common.config.Follows;
 import io.barnabas.net.common.config.LostTopic;
 import io.barnabas.net.common.config.TopicConfigs;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.common.text.Words;
 import io.barnabas.net.feature.copy.link.message.LinkView;
 import io.barnabas.net.feature.copy.mirror.rules.TopicSelection;
@@ -144,13 +145,13 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
             boolean isOverwritten) {
         String topic = "topic '" + here.name() + "'";
         String primaryId = there.id().toString();
-        String localId = kafkaId(here.id()).toString();
+        String localId = TopicIds.toKafka(here.id()).toString();
         String follows = here.configs().getOrDefault(Link.FOLLOWS, "");
         // A drain closes the topic, and so does a reverse whose link was deleted.
         boolean isCopy = follows.equals(source.follows(primaryId));
         boolean followsPrimary = follows.equals(source.clusterId()) || follows.startsWith(source.clusterId() + "/");
         Optional<LinkView.Topic> fork =
-                forked.filter(known -> kafkaId(known.id()).toString().equals(primaryId)
+                forked.filter(known -> TopicIds.toKafka(known.id()).toString().equals(primaryId)
                         && known.sourceTopicId().equals(localId));
         Optional<Link> owner = image.links().owner(here.id());
         if (owner.isPresent()) {
@@ -223,13 +224,8 @@ public record ReversePlan(Map<UUID, MirrorTopic> topics, List<String> notes, Lis
         return forks;
     }
 
-    /** Returns the id of a topic in Kafka's form. */
-    public static Uuid kafkaId(UUID id) {
-        return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
-    }
-
     private static String whyAnother(Optional<LinkView.Topic> forked, String primaryId) {
-        return forked.map(known -> kafkaId(known.id()).toString().equals(primaryId)
+        return forked.map(known -> TopicIds.toKafka(known.id()).toString().equals(primaryId)
                         ? "was deleted and created again on the old cluster"
                         : "was deleted and created again on the new primary")
                 .orElse("exists on both clusters, but the topic on the new primary is not a mirror of the topic"

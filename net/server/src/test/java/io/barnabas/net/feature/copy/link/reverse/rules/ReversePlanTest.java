@@ -13,6 +13,7 @@ import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.metadata.rules.image.MirrorTopic;
 import io.barnabas.metadata.rules.image.PartitionInfo;
 import io.barnabas.metadata.rules.image.TopicInfo;
+import io.barnabas.net.common.kafkaclient.TopicIds;
 import io.barnabas.net.feature.copy.link.message.LinkView;
 import io.barnabas.net.feature.copy.link.reverse.rules.ReversePlan.PrimaryTopic;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ class ReversePlanTest {
 
     private UUID createOnPrimary(String name, int partitions, String follows) {
         UUID id = UUID.randomUUID();
-        primary.put(name, new PrimaryTopic(ReversePlan.kafkaId(id), partitions, false, follows));
+        primary.put(name, new PrimaryTopic(TopicIds.toKafka(id), partitions, false, follows));
         return id;
     }
 
@@ -60,7 +61,7 @@ class ReversePlanTest {
         forked.add(new LinkView.Topic(
                 name,
                 createOnPrimary(name, 2, ""),
-                ReversePlan.kafkaId(id).toString(),
+                TopicIds.toKafka(id).toString(),
                 2,
                 List.of(7L, -1L),
                 List.of(0),
