@@ -190,7 +190,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
             }
             Path aside = config.storage().resolveSibling(config.storage().getFileName() + "-damaged");
             LOG.error(
-                    "{}. This node fetches all metadata from the other voters; its previous files are" + " kept in {}",
+                    "{}. This node fetches all metadata from the other voters; its previous files are kept in {}",
                     e.damage(),
                     aside,
                     e);
@@ -296,7 +296,7 @@ public final class RatisMetadataQuorum implements MetadataQuorum {
             applied.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw new MetadataUnavailableException(
-                    "the change is committed, but this node is behind the metadata quorum: it has" + " applied entry "
+                    "the change is committed, but this node is behind the metadata quorum: it has applied entry "
                             + appliedIndex() + ", not yet " + index,
                     e);
         }

@@ -47,7 +47,7 @@ final class JournalCheck {
         if (!state.point().getLoss().isEmpty()) {
             findings.accept(Finding.damage(
                     root,
-                    "the replica may be missing acknowledged records, and does not start until it is" + " repaired: "
+                    "the replica may be missing acknowledged records, and does not start until it is repaired: "
                             + state.point().getLoss()));
         }
         if (!Files.isDirectory(root) && !state.mayLackDirectory()) {

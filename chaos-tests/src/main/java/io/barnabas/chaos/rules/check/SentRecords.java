@@ -106,10 +106,6 @@ final class SentRecords {
         return (facts.get(send) & IDEMPOTENT) != 0;
     }
 
-    boolean isAcknowledged(int send) {
-        return (facts.get(send) & OK) != 0;
-    }
-
     boolean isFailed(int send) {
         return (facts.get(send) & FAILED) != 0;
     }

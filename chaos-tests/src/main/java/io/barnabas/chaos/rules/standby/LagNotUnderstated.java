@@ -39,7 +39,7 @@ final class LagNotUnderstated implements RoundChecker {
                 if (reportedMs < realMs - toleranceMs) {
                     findings.broken(
                             round.says("the status reported " + reportedMs
-                                    + " ms, but the standby was missing a record that was" + " acknowledged " + realMs
+                                    + " ms, but the standby was missing a record that was acknowledged " + realMs
                                     + " ms earlier"),
                             Place.of(sample.series().text()));
                 }

@@ -210,8 +210,7 @@ public final class TopicConfigs {
             TOPIC.add("local.retention.bytes", longInteger(AS_WHOLE), AS_WHOLE, """
             Local size of a partition above which its oldest uploaded segments are removed from local disks. -1 means
             no limit, and -2 means the value of retention.bytes.""");
-    private static final Setting<Boolean> REMOTE_COPY_DISABLE =
-            TOPIC.add("remote.log.copy.disable", bool(), false, """
+    public static final Setting<Boolean> REMOTE_COPY_DISABLE = TOPIC.add("remote.log.copy.disable", bool(), false, """
             Whether uploads are paused. Uploaded records can still be read, and newer records stay on local disks.""");
     public static final Setting<Boolean> REMOTE_DELETE_ON_DISABLE =
             TOPIC.add("remote.log.delete.on.disable", bool(), false, """

@@ -12,6 +12,7 @@ import io.barnabas.metadata.rules.image.TopicInfo;
 import io.barnabas.net.Causes;
 import io.barnabas.net.admin.report.ScheduleCondition;
 import io.barnabas.net.broker.Broker;
+import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.delay.rules.Delivery;
 import io.barnabas.net.feature.delay.rules.Dispatcher;
 import io.barnabas.net.feature.delay.rules.Listing;
@@ -386,9 +387,7 @@ final class Scheduler {
                 .topic(term.scheduleId())
                 .map(TopicInfo::configs)
                 .orElse(Map.of());
-        return term.replica().remoteStatus().isPresent()
-                && !Boolean.parseBoolean(
-                        settings.getOrDefault("remote.log.copy.disable", "").strip());
+        return term.replica().remoteStatus().isPresent() && !TopicConfigs.REMOTE_COPY_DISABLE.in(settings);
     }
 
     /** Work that may block. It returns what the scheduler's thread does with its result. */

@@ -59,7 +59,7 @@ record GroupSettingsTask(Standby standby, Set<String> echoed, Round round) {
                                 Kind.NOT_MIRRORED,
                                 "These groups have their own settings in this cluster, and keep them",
                                 id,
-                                "To mirror a group's settings, remove the settings that it has in this" + " cluster."));
+                                "To mirror a group's settings, remove the settings that it has in this cluster."));
     }
 
     /** Returns the groups that may have settings. Kafka lists them from 4.1 on; before, only groups of the new protocols had any. */
@@ -110,7 +110,7 @@ record GroupSettingsTask(Standby standby, Set<String> echoed, Round round) {
                                             "The link's user may not describe the settings of these groups, so they"
                                                     + " are not mirrored",
                                             group.name(),
-                                            "Allow the link's user DESCRIBE_CONFIGS on the groups at the" + " source.");
+                                            "Allow the link's user DESCRIBE_CONFIGS on the groups at the source.");
                         }
                     });
         }

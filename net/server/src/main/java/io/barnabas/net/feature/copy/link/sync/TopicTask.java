@@ -137,7 +137,7 @@ final class TopicTask {
                         "The source has deleted and recreated these topics, so their mirror topics keep"
                                 + " the earlier records and receive no new records",
                         topic,
-                        "To mirror the new topic, delete the earlier records with 'barnabas topic delete" + " TOPIC'.");
+                        "To mirror the new topic, delete the earlier records with 'barnabas topic delete TOPIC'.");
             // Deleted and hidden topics are told apart by reportUnlisted, and a link's topics are always copies.
             case TopicFinding.Abandoned _, TopicFinding.NotACopy _ -> {}
             case TopicFinding.SettingsUnreadable _ ->

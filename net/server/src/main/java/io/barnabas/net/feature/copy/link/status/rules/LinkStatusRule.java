@@ -1,6 +1,7 @@
 package io.barnabas.net.feature.copy.link.status.rules;
 
 import io.barnabas.metadata.rules.image.Link;
+import io.barnabas.metadata.rules.image.TopicNames;
 import io.barnabas.net.feature.copy.link.report.LinkProblem;
 import io.barnabas.net.feature.copy.link.report.PartitionReport;
 import io.barnabas.net.feature.copy.link.report.SyncReport;
@@ -32,8 +33,6 @@ public final class LinkStatusRule {
 
     /** The key of {@link LinkStatus#ageMs} for the lag of the schema registry's topic. */
     public static final String SCHEMAS = "schemas";
-
-    private static final String SCHEMAS_TOPIC = "_schemas";
 
     private static final LinkProblem NO_LEADER = new LinkProblem(
             LinkProblem.Kind.NO_LEADER,
@@ -223,7 +222,7 @@ public final class LinkStatusRule {
             }
         }
         topics.stream()
-                .filter(topic -> topic.name().equals(SCHEMAS_TOPIC))
+                .filter(topic -> topic.name().equals(TopicNames.SCHEMAS))
                 .forEach(topic -> ages.put(SCHEMAS, topic.lagMs()));
         return ages;
     }
