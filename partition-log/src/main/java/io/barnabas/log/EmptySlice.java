@@ -1,6 +1,7 @@
 package io.barnabas.log;
 
 import io.barnabas.log.rules.BatchHeader;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.List;
 
@@ -10,6 +11,11 @@ final class EmptySlice implements LogSlice {
     static final EmptySlice INSTANCE = new EmptySlice();
 
     private EmptySlice() {}
+
+    @Override
+    public void read(ByteBuffer into, int from) {
+        // There is nothing to read.
+    }
 
     @Override
     public FileChannel channel() {

@@ -2,6 +2,7 @@ package io.barnabas.log;
 
 import io.barnabas.log.rules.BatchHeader;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.List;
 
@@ -14,6 +15,25 @@ public interface LogSlice {
     /** Returns a slice without batches and without a file. */
     static LogSlice empty() {
         return EmptySlice.INSTANCE;
+    }
+
+    /**
+     * Fills a buffer with the slice's bytes.
+     *
+     * @param from the number of bytes to skip
+     */
+    void read(ByteBuffer into, int from) throws IOException;
+
+    /** Returns all bytes of the slice in a new buffer. */
+    default ByteBuffer bytes() throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(sizeInBytes());
+        read(bytes, 0);
+        return bytes.flip();
+    }
+
+    /** How many of the first bytes can be taken from the {@link #channel}. The others are in memory, and need {@link #read}. */
+    default int bytesInFile() {
+        return sizeInBytes();
     }
 
     /** The segment file, shared: read by position only and never close it. */

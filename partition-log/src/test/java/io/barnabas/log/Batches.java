@@ -56,13 +56,7 @@ final class Batches {
     /** The bytes of a slice, which is given back. */
     static ByteBuffer bytesOf(LogSlice slice) throws IOException {
         try {
-            ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
-            while (bytes.hasRemaining()) {
-                if (slice.channel().read(bytes, slice.position() + bytes.position()) < 0) {
-                    throw new IllegalStateException("the slice reaches behind its file");
-                }
-            }
-            return bytes.flip();
+            return slice.bytes();
         } finally {
             slice.release();
         }

@@ -128,13 +128,9 @@ class CompactedReplicaTest {
         long end = replica.offsets().highWatermark();
         while (offset < end) {
             LogSlice slice = ((ReadOutcome.Records) replica.read(offset, 1 << 20, true)).records();
-            ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
-            while (bytes.hasRemaining()) {
-                assertThat(slice.channel().read(bytes, slice.position() + bytes.position()))
-                        .isPositive();
-            }
+            ByteBuffer bytes = slice.bytes();
             slice.release();
-            assertThat(bytes.flip().hasRemaining()).isTrue();
+            assertThat(bytes.hasRemaining()).isTrue();
             for (RecordBatch batch : MemoryRecords.readableRecords(bytes).batches()) {
                 batch.forEach(records::add);
                 offset = batch.nextOffset();

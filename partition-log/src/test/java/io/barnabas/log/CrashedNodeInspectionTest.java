@@ -123,7 +123,7 @@ class CrashedNodeInspectionTest {
 
     @Test
     void aMissingJournalIsDamageBeforeAndAfterAStart() throws Exception {
-        assertThat(verify(data).findings()).isEmpty();
+        assertThat(verify(data).damage()).isEmpty();
         TestFolders.delete(data.resolve("journal"));
         assertThat(verify(root).damage()).singleElement().asString().contains("0.journal is missing");
         assertThat(dump(data, "journal", "fault")).singleElement().asString().contains("0.journal is missing");

@@ -65,6 +65,9 @@ class JournalTest {
         for (String value : List.of("a", "b", "c")) {
             assertThat(append(partition, value)).isInstanceOf(AppendOutcome.Appended.class);
         }
+        // No test waits for a checkpoint, so this is the periodic write of buffered batches.
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> segmentBytes(partition) == 3L * Batches.of("a").remaining());
     }
 
     @AfterEach
@@ -103,6 +106,29 @@ class JournalTest {
         losePower();
         hosts.start(NODE);
         assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    @Test
+    void aBatchThatItsSegmentRefusesComesBackFromTheJournalAfterAStop() throws Exception {
+        failLateWrite(BROKEN);
+
+        hosts.stop(NODE);
+        disk.failWrites(null);
+        hosts.start(NODE);
+
+        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c", "3=d");
+    }
+
+    @Test
+    void aBatchThatItsSegmentRefusesIsSetAsideWithItsReplica() throws Exception {
+        failLateWrite(BROKEN);
+
+        hosts.host(NODE).remove(partition).get();
+
+        assertThat(hosts.host(NODE).setAside().list())
+                .singleElement()
+                .satisfies(log -> assertThat(log.path().resolve(SetAsideLog.JOURNALED))
+                        .hasSize(Batches.of("d").remaining()));
     }
 
     @Test
@@ -394,7 +420,7 @@ class JournalTest {
             await().atMost(Duration.ofMinutes(3)).until(() -> three.leader(id).followerEndOffset(NODE) == 1);
 
             Path log = losePower(three, id);
-            Files.createDirectory(log);
+            Files.createDirectories(log);
             three.haveRecoveryPoints(false);
             PartitionReplica restarted = three.start(NODE).replica(id).orElseThrow();
             await().atMost(Duration.ofMinutes(3))
@@ -409,6 +435,18 @@ class JournalTest {
 
     private Optional<String> failure(UUID of) {
         return hosts.host(NODE).replica(of).orElseThrow().status().failure();
+    }
+
+    private long segmentBytes(UUID of) {
+        return logOf(of).resolve(segmentName(0)).toFile().length();
+    }
+
+    /** Appends a batch that the journal takes and the segment refuses, and waits until that has stopped the replica. */
+    private void failLateWrite(IOException fault) throws Exception {
+        disk.only(logOf(partition));
+        disk.failWrites(fault);
+        assertThat(append(partition, "d")).isEqualTo(new AppendOutcome.Appended(3, 0));
+        await().atMost(Duration.ofMinutes(3)).until(() -> failure(partition).isPresent());
     }
 
     private Path journal() {
@@ -436,7 +474,9 @@ class JournalTest {
         TestFolders.delete(of.directory(NODE));
         Files.move(image, of.directory(NODE));
         Path log = logOf(of, unsynced);
-        TestFolders.delete(log);
+        if (Files.exists(log)) {
+            TestFolders.delete(log);
+        }
         return log;
     }
 

@@ -49,7 +49,9 @@ class SlowLeaderDiskTest {
                         .mapToObj(number -> hosts.leader(hosts.create("t" + number, LogConfig.DEFAULT)))
                         .toList();
                 assertThat(leaders).allMatch(leader -> leader.leadership().leader() == 1);
-                leaders.forEach(leader -> assertThat(leader.append(Batches.of("v"), Acks.MAJORITY))
+                // Too large to wait in a buffer, and small enough for the journal.
+                String value = "v".repeat(70 << 10);
+                leaders.forEach(leader -> assertThat(leader.append(Batches.of(value), Acks.MAJORITY))
                         .succeedsWithin(DEADLINE)
                         .isInstanceOf(AppendOutcome.Appended.class));
 

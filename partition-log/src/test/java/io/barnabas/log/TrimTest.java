@@ -172,8 +172,7 @@ class TrimTest {
             LogSlice slice = ((ReadOutcome.Records) leader.read(0, 1000, true)).records();
             leader.trimTo(3).get();
             await().until(() -> segmentFiles(1, group).size() == 1);
-            java.nio.ByteBuffer bytes = java.nio.ByteBuffer.allocate(slice.sizeInBytes());
-            assertThat(slice.channel().read(bytes, slice.position())).isEqualTo(slice.sizeInBytes());
+            assertThat(slice.bytes().remaining()).isEqualTo(slice.sizeInBytes());
             slice.release();
         }
     }

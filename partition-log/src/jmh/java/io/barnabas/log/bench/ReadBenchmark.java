@@ -97,10 +97,7 @@ public class ReadBenchmark {
         LogSlice slice = log.slice(offset, Long.MAX_VALUE, maxBytes, true);
         try {
             buffer.clear().limit(slice.sizeInBytes());
-            long at = slice.position();
-            while (buffer.hasRemaining()) {
-                at += slice.channel().read(buffer, at);
-            }
+            slice.read(buffer, 0);
             return slice.sizeInBytes();
         } finally {
             slice.release();

@@ -21,12 +21,15 @@ public interface DiskLog {
     boolean hasSmallWrite(int mostBytes);
 
     /**
-     * Writes what waits to the segments, without a sync, and adds it to a round.
+     * Appends what waits to the segments, without a sync, and adds it to a round.
      *
      * @param round null when the write need not be durable
      * @return false when the log needs {@link #writeAndSync} instead: it has no small write, it is busy, or it has failed
      */
     boolean writeSmall(@Nullable Round round, int mostBytes);
+
+    /** Writes the batches of earlier rounds that wait in memory, without a sync. May run beside the other methods. */
+    void writeBuffered();
 
     /** Reports that the round of {@link #writeSmall} is durable. */
     void roundEnded();

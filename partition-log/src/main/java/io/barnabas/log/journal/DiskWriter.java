@@ -1,6 +1,7 @@
 package io.barnabas.log.journal;
 
 import io.barnabas.log.FlushMode;
+import io.barnabas.log.MemoryShare;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.SegmentFiles;
@@ -8,14 +9,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +35,9 @@ public final class DiskWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskWriter.class);
 
+    /** Batches are buffered only while the disk has room for this many times all buffers, so that their write will succeed. */
+    private static final int ROOM_FOR_BUFFERS = 8;
+
     private final Disk disk;
     private final Settings settings;
     private final DiskThreads threads;
@@ -40,6 +48,13 @@ public final class DiskWriter {
     private final AtomicLong roundTurns = new AtomicLong();
     private final AtomicLong syncTurns = new AtomicLong();
     private final AtomicBoolean isAwake = new AtomicBoolean();
+    private final Queue<DiskLog> buffering = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isWritingBuffers = new AtomicBoolean();
+
+    /** By partition, the logs that were closed while they still needed the journal. */
+    private final Map<UUID, Unfinished> unfinished = new ConcurrentHashMap<>();
+
+    private record Unfinished(LogIdentity log, List<JournaledWrite> writes) {}
     /** Whether the journal has failed or ended, so that no round may be written. */
     private volatile boolean suspended;
 
@@ -63,8 +78,10 @@ public final class DiskWriter {
      * The settings of a writer.
      *
      * @param mayJournal whether a journal may be begun: the feature level has it, and no earlier journal is still needed
+     * @param buffers the memory in which batches that the journal has may wait for their write to a segment
      */
-    public record Settings(FlushMode flushMode, JournalConfig journal, BooleanSupplier mayJournal) {}
+    public record Settings(
+            FlushMode flushMode, JournalConfig journal, BooleanSupplier mayJournal, MemoryShare buffers) {}
 
     /** @param afterRound run when all logs of a round have been told that it has ended */
     public DiskWriter(Disk disk, Settings settings, DiskThreads threads, LogMetrics metrics, Runnable afterRound) {
@@ -133,6 +150,60 @@ public final class DiskWriter {
     /** The thread for what follows a wait of a log that syncs its own segments. */
     public Executor syncs() {
         return threads.syncs();
+    }
+
+    /** Returns the memory in which the batches of a round may wait; null when they have to be written at once. */
+    public @Nullable MemoryShare buffers() {
+        return disk.usableBytes().getAsLong() / ROOM_FOR_BUFFERS
+                        >= settings.buffers().size()
+                ? settings.buffers()
+                : null;
+    }
+
+    /** Has a log's {@link DiskLog#writeBuffered} called by the next {@link #writeBuffers}. */
+    public void hasBuffered(DiskLog log) {
+        buffering.add(log);
+    }
+
+    /** Begins to write the buffered batches of all logs, unless that is under way. */
+    public void writeBuffers() {
+        if (!buffering.isEmpty() && !isWritingBuffers.getAndSet(true)) {
+            threads.checkpoints().execute(() -> {
+                try {
+                    // A busy log comes again at once, and waits for the next call.
+                    for (int left = buffering.size(); left > 0; left--) {
+                        buffering.remove().writeBuffered();
+                    }
+                } finally {
+                    isWritingBuffers.set(false);
+                }
+            });
+        }
+    }
+
+    /**
+     * Notes that a log was closed although it could not be synced. It holds up the checkpoints until it is {@linkplain #release
+     * released}, so that a crash loses nothing.
+     *
+     * @param unwritten its durable batches that are in no segment file
+     */
+    public void keep(LogIdentity log, List<JournaledWrite> unwritten) {
+        unfinished.put(log.partition(), new Unfinished(log, unwritten));
+    }
+
+    public boolean keeps(UUID partition) {
+        return unfinished.containsKey(partition);
+    }
+
+    /** Returns what {@link #keep} was given for a partition, if it was for one of the wanted logs. */
+    public List<JournaledWrite> keptWrites(UUID partition, Predicate<LogIdentity> wanted) {
+        Unfinished kept = unfinished.get(partition);
+        return kept != null && wanted.test(kept.log()) ? kept.writes() : List.of();
+    }
+
+    /** Notes that a kept log has been opened and synced, or that its replica no longer exists. */
+    public void release(UUID partition) {
+        unfinished.remove(partition);
     }
 
     private void runRound() {

@@ -39,7 +39,7 @@ public record JournaledWrite(long from, long to, Batches batches) {
             if (write.to > Math.max(end, startOffset)) {
                 isWhole &= write.from <= end;
                 if (isWhole) {
-                    log.appendJournaled(write.batchesFrom(end), nowMs);
+                    log.appendJournaled(write.batchesFrom(end), nowMs, null);
                 }
             }
         }

@@ -3,9 +3,10 @@
  * many logs durable with one fsync, and is read only after a crash.
  *
  * <pre>
- *   small writes of all logs --> segments (page cache) --> one round in the journal --> fsync --> durable
+ *   small writes of all logs --> a buffer for each log, and one round in the journal --> fsync --> durable
+ *   a buffer that is full, or a second old --> its segment
  *   other changes of one log --> its segments --> fsync of these --> durable
- *   checkpoint: fsync the segments of a journal file's logs, store the mark, reuse the file
+ *   checkpoint: write the buffers and fsync the segments of a journal file's logs, store the mark, reuse the file
  * </pre>
  *
  * {@link io.barnabas.log.journal.DiskWriter} runs the rounds, and {@link io.barnabas.log.journal.JournalScan} reads them back.

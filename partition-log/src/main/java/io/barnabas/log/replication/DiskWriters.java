@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.MemoryShare;
 import io.barnabas.log.directory.LogDirectories;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.journal.DiskDelays;
@@ -12,6 +13,7 @@ import io.barnabas.tasks.TaskRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,14 @@ final class DiskWriters implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWriters.class);
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 
+    /** The longest time for which batches of a quiet log stay out of its segment file. */
+    private static final Duration BUFFER_TIME = Duration.ofSeconds(1);
+
+    /** The part of the heap for those batches. */
+    private static final int HEAP_SHARE = 32;
+
+    private final MemoryShare buffers = new MemoryShare(
+            "batches that wait for their segments", Runtime.getRuntime().maxMemory() / HEAP_SHARE);
     private final PartitionHostConfig config;
     private final LogDirectories directories;
     private final LogMetrics metrics;
@@ -71,13 +81,26 @@ final class DiskWriters implements AutoCloseable {
                 .orElse(ReplicaLog.Replay.NOTHING);
     }
 
-    /** Returns the writes that the journal keeps for a replica which could not be opened. */
+    /** Returns the writes that the journal keeps for a replica which could not be opened, or not be synced when it stopped. */
     List<JournaledWrite> unreplayed(UUID partition) throws IOException {
         Optional<JournalRecovery> recovery = directories
                 .of(partition)
                 .filter(home -> home.offline().isEmpty())
                 .map(left::get);
-        return recovery.isPresent() ? recovery.get().unreplayedWritesOf(partition) : List.of();
+        List<JournaledWrite> writes =
+                new ArrayList<>(recovery.isPresent() ? recovery.get().unreplayedWritesOf(partition) : List.of());
+        writers.values().forEach(writer -> writes.addAll(writer.keptWrites(partition, _ -> true)));
+        return writes;
+    }
+
+    /** Whether a stopped replica still needs the journal that is being written. */
+    boolean keeps(UUID partition) {
+        return writers.values().stream().anyMatch(writer -> writer.keeps(partition));
+    }
+
+    /** Notes that a replica has left this node, and needs no journal. */
+    void removed(UUID partition) {
+        writers.values().forEach(writer -> writer.release(partition));
     }
 
     /** Gives up the journals that were replayed, and begins the checkpoints; after all replicas were opened. */
@@ -91,6 +114,14 @@ final class DiskWriters implements AutoCloseable {
         Duration interval = Duration.ofMillis(config.journal().checkpointMs());
         config.tasks()
                 .start(new Task("making checkpoints of the journals", interval, this::checkpoint).delayed(), timer);
+        config.tasks()
+                .start(
+                        new Task(
+                                        "writing buffered batches",
+                                        BUFFER_TIME,
+                                        () -> writers.values().forEach(DiskWriter::writeBuffers))
+                                .delayed(),
+                        timer);
     }
 
     private void checkpoint() {
@@ -153,7 +184,8 @@ final class DiskWriters implements AutoCloseable {
                 new DiskWriter.Settings(
                         config.flushMode(),
                         config.journal(),
-                        () -> config.features().journal().getAsBoolean() && !left.containsKey(directory)),
+                        () -> config.features().journal().getAsBoolean() && !left.containsKey(directory),
+                        buffers),
                 DiskThreads.named(String.valueOf(directories.online().indexOf(directory))),
                 metrics,
                 afterRound);

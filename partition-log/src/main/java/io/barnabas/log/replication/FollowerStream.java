@@ -6,7 +6,6 @@ import io.barnabas.log.replication.rules.Message;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.replication.rules.ReplicaState;
 import io.barnabas.log.rules.BatchHeader;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -146,13 +145,7 @@ final class FollowerStream {
         LogSlice slice =
                 leader.log().segments().slice(from, leader.log().segments().logEndOffset(), maxBytes, true);
         try {
-            ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
-            while (bytes.hasRemaining()) {
-                if (slice.channel().read(bytes, slice.position() + bytes.position()) < 0) {
-                    throw new EOFException("a segment ends within a batch that follows offset " + from);
-                }
-            }
-            return bytes.flip();
+            return slice.bytes();
         } finally {
             slice.release();
         }

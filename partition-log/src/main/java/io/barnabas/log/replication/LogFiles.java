@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.journal.LogIdentity;
 import io.barnabas.log.producer.EvictedProducers;
 import io.barnabas.log.rules.ProducerLedger;
@@ -8,6 +9,7 @@ import io.barnabas.log.segment.DiskFault;
 import io.barnabas.log.segment.Pending;
 import io.barnabas.log.segment.SegmentLog;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +99,7 @@ final class LogFiles {
     /**
      * Carries out the operations of a small write, without a sync, and returns its batches.
      *
-     * @param isJournaled whether the caller makes the batches durable in the journal
+     * @param isJournaled whether the caller makes the batches durable in the journal, so that they may be written later
      */
     List<LogBatch> append(List<LogOperation> operations, boolean isJournaled) throws IOException {
         List<LogBatch> batches = new ArrayList<>(operations.size());
@@ -109,7 +111,10 @@ final class LogFiles {
                 default -> throw new IllegalArgumentException(operation + " is not part of a small write");
             }
         }
-        segments.appendJournaled(pending(batches), setting.clockMs().getAsLong());
+        segments.appendJournaled(
+                pending(batches),
+                setting.clockMs().getAsLong(),
+                isJournaled ? setting.disk().buffers() : null);
         written(batches);
         if (isJournaled) {
             journaledEnd = segments.logEndOffset();
@@ -279,6 +284,14 @@ final class LogFiles {
             RecoveryPoint.await(recoveryPoint.lose("its segments could not be synced: " + loss.getMessage()));
         }
         journaledEnd = NONE;
+    }
+
+    /** Returns the batches that wait in memory for their segment. */
+    List<JournaledWrite> unwritten() {
+        ByteBuffer batches = segments.buffered();
+        return batches.hasRemaining()
+                ? List.of(new JournaledWrite(segments.newestBase(), segments.logEndOffset(), batches::duplicate))
+                : List.of();
     }
 
     /** Whether {@link #leaveJournal} could not sync the segments. */

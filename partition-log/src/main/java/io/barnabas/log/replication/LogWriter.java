@@ -40,6 +40,9 @@ final class LogWriter implements DiskLog {
     private volatile LongSupplier queueTurns = NOT_QUEUED;
     private volatile boolean closed;
     private volatile boolean isRecoveryPointDue;
+
+    /** Whether the disk's writer will call {@link #writeBuffered}. */
+    private volatile boolean isBufferDue;
     /** Why the disk is no longer trusted. */
     private volatile @Nullable IOException failure;
     /** Why a closed log still needs its entries in the journal. */
@@ -89,6 +92,10 @@ final class LogWriter implements DiskLog {
             writeRecoveryPointIfDue();
             if (round != null) {
                 addTo(round, from, batches);
+                if (!isBufferDue) {
+                    isBufferDue = true;
+                    setting.disk().hasBuffered(this);
+                }
             }
             return true;
         } catch (IOException | RuntimeException e) {
@@ -108,6 +115,18 @@ final class LogWriter implements DiskLog {
         ByteBuffer entry = round.add(files.identity(), from, roundEnd, size);
         for (LogBatch batch : batches) {
             batch.copyTo(entry);
+        }
+    }
+
+    @Override
+    public void writeBuffered() {
+        isBufferDue = false;
+        try {
+            if (isUsable()) {
+                segments.writeBuffered();
+            }
+        } catch (IOException | RuntimeException e) {
+            failUnlessClosed(e);
         }
     }
 
@@ -272,7 +291,7 @@ final class LogWriter implements DiskLog {
                 setting.recoveryPoint().keepUp();
             } else if (!closed) {
                 files.leaveJournal(failure);
-            } else if (unreleased != null) {
+            } else if (unreleased != null && setting.disk().keeps(setting.partition())) {
                 throw unreleased;
             }
         } finally {
@@ -371,9 +390,9 @@ final class LogWriter implements DiskLog {
         }
     }
 
-    /** Whether a log that has failed and is closed has all durable batches in its own files: no sync has failed. */
+    /** Whether a log that has failed and is closed can be opened with all durable batches: no sync has failed. */
     boolean isIntact() {
-        return !RepairMark.isDue(failure) && unreleased == null && !files.hasLostRecords();
+        return !RepairMark.isDue(failure) && !files.hasLostRecords();
     }
 
     private void leaveJournal() {
@@ -381,6 +400,7 @@ final class LogWriter implements DiskLog {
             files.leaveJournal(failure);
         } catch (IOException e) {
             unreleased = e;
+            setting.disk().keep(files.identity(), files.unwritten());
         }
     }
 }

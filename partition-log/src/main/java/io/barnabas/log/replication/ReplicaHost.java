@@ -366,6 +366,7 @@ public final class ReplicaHost implements PartitionHost {
                                     directories.retire(id, disks.unreplayed(id));
                                 }
                                 replicas.remove(id);
+                                disks.removed(id);
                             } catch (IOException e) {
                                 throw new CompletionException(e);
                             }
@@ -400,7 +401,13 @@ public final class ReplicaHost implements PartitionHost {
         public CompletableFuture<Void> stop(UUID id) {
             return resign(replicas.get(id))
                     .thenCompose(resigned -> ReplicaHost.this.stop(id))
-                    .thenRun(() -> replicas.put(id, opener.newReplica(id)));
+                    .thenRun(() -> {
+                        replicas.put(id, opener.newReplica(id));
+                        if (disks.keeps(id)) {
+                            // After a crash, the journal of this directory would not be replayed in another one.
+                            throw new CompletionException(new IOException("its last records cannot be written"));
+                        }
+                    });
         }
 
         @Override

@@ -23,6 +23,7 @@ import io.barnabas.log.segment.SegmentLogConfig;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -183,6 +184,7 @@ final class ReplicaLog implements Closeable {
             Opened opened = open(setting, config, replay, evicted, owner);
             writer.complete(opened.log().writer);
             opened.log().countProducers();
+            setting.disk().release(setting.partition());
             return opened;
         } catch (IOException | RuntimeException e) {
             evicted.close();
@@ -208,11 +210,10 @@ final class ReplicaLog implements Closeable {
         try {
             StartOffsetFile start = StartOffsetFile.read(files, directory);
             start.recover(known.startOffset());
+            List<JournaledWrite> writes = new ArrayList<>(replay.writesOf(setting.identity()));
+            writes.addAll(setting.disk().keptWrites(setting.partition(), setting.identity()::equals));
             boolean isWhole = JournaledWrite.replay(
-                    replay.writesOf(setting.identity()),
-                    segments,
-                    start.offset(),
-                    setting.clockMs().getAsLong());
+                    writes, segments, start.offset(), setting.clockMs().getAsLong());
             if (!isWhole) {
                 throw new LostDataException("its segments end at offset " + segments.logEndOffset()
                         + " but later offsets were durable, and the offsets in between are missing from the journal");

@@ -45,7 +45,7 @@ public final class BatchReader implements Compactable.Reader {
                 piece = ByteBuffer.allocate(slice.sizeInBytes());
             }
             piece.clear().limit(slice.sizeInBytes());
-            slice.readInto(piece);
+            slice.read(piece, 0);
             piece.flip();
             check(slice);
         } finally {

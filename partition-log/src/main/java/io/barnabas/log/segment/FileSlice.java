@@ -37,12 +37,17 @@ final class FileSlice implements LogSlice {
         return new BatchRegion(file.path(), file.openAgain(), position, sizeInBytes);
     }
 
-    /** Reads the slice into {@code into}, from the slice's first byte on. */
-    void readInto(ByteBuffer into) throws IOException {
+    @Override
+    public void read(ByteBuffer into, int from) throws IOException {
         int wanted = into.remaining();
-        if (file.read(into, position) < wanted) {
+        if (file.read(into, position + from) < wanted) {
             throw new CorruptLogException(file.path(), position, "the file ends within a batch");
         }
+    }
+
+    @Override
+    public int bytesInFile() {
+        return Math.clamp(file.writtenEnd() - position, 0, sizeInBytes);
     }
 
     @Override

@@ -20,11 +20,12 @@ public final class PageCache {
 
     /** Waits until the disk has delivered all of a slice. A transfer to the null device does that without copying a byte. */
     public static void load(LogSlice slice) throws IOException {
-        if (slice.sizeInBytes() == 0) {
+        int inFile = slice.bytesInFile();
+        if (inFile == 0) {
             return;
         }
         try (WritableByteChannel sink = openSink()) {
-            long end = slice.position() + slice.sizeInBytes();
+            long end = slice.position() + inFile;
             for (long at = slice.position(); at < end; ) {
                 long loaded = slice.channel().transferTo(at, end - at, sink);
                 if (loaded <= 0) {

@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.log.MemoryShare;
 import io.barnabas.log.PartitionReplica.TimestampOffset;
 import io.barnabas.log.index.IndexEntry;
 import io.barnabas.log.index.IndexSink;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One segment of a log: its file, its {@link Extent} and its index entries. Writers take turns; readers see the extent that
- * was published last, which never covers bytes that are not written yet. A reader must hold the {@link #file}.
+ * was published last, which never covers bytes that cannot be read yet. A reader must hold the {@link #file}.
  */
 final class Segment {
 
@@ -109,19 +110,24 @@ final class Segment {
         return firstTimestamp;
     }
 
-    /** Appends batches. After a failure the segment is as it was before. */
-    void append(List<Pending> batches, long nowMs, boolean withSpaceAhead) throws IOException {
+    /**
+     * Appends batches. After a failure the segment is as it was before.
+     *
+     * @param buffers the memory in which the batches may wait for a later write; null to write them now
+     */
+    void append(List<Pending> batches, long nowMs, boolean withSpaceAhead, @Nullable MemoryShare buffers)
+            throws IOException {
         Extent before = extent;
         if (before.size() == 0) {
             firstAppendMs = nowMs;
         }
         ByteBuffer prefixes = ByteBuffer.allocate(batches.size() * BatchHeader.PREFIX);
         List<ByteBuffer> bytes = new ArrayList<>(batches.size() * 2);
+        int written = 0;
         for (int i = 0; i < batches.size(); i++) {
+            written += batches.get(i).header().sizeInBytes();
             batches.get(i).gather(prefixes.slice(i * BatchHeader.PREFIX, BatchHeader.PREFIX), bytes);
         }
-        int written =
-                batches.stream().mapToInt(batch -> batch.header().sizeInBytes()).sum();
         long end = before.size() + written;
         if (end > fileSize) {
             ByteBuffer space = withSpaceAhead ? SpaceAhead.after(end, written) : ByteBuffer.allocate(0);
@@ -130,7 +136,11 @@ final class Segment {
         }
         dirty.set(true);
         try {
-            file.write(bytes.toArray(new ByteBuffer[0]), before.size());
+            if (buffers == null) {
+                file.write(bytes.toArray(new ByteBuffer[0]), before.size());
+            } else {
+                file.writeLater(bytes.toArray(new ByteBuffer[0]), before.size(), buffers);
+            }
             Extent after = before;
             long writtenNs = System.nanoTime();
             for (Pending batch : batches) {
@@ -194,6 +204,7 @@ final class Segment {
             fileSize = extent.size();
         }
         ragged = false;
+        file.writeBuffered();
     }
 
     /** The index entry of the batch after {@code before}; empty when the previous entry is near. */
@@ -390,7 +401,7 @@ final class Segment {
         return known != null
                         && known.isRecent(System.nanoTime())
                         && known.position() >= evictedSize
-                        && file.retainIfOpen()
+                        && file.retainIfOpen(known.position())
                 ? new FileSlice(file, known.position(), known.sizeInBytes(), known.offsetCount())
                 : null;
     }

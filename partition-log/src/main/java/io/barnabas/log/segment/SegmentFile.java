@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.log.MemoryShare;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <p>After {@link #closeWhenCold} the file may be closed while only the log holds it. An interrupt also closes a {@link
  * FileChannel}, for all threads that use it. In both cases the file is opened again on demand, and never created again: a
  * file that has vanished meanwhile is lost data.
+ *
+ * <p>The last bytes may wait in a {@link WriteBuffer}. All methods act as if they were in the file, and {@link #force} writes
+ * them first. Only {@link #channel} shows the file as it is.
  */
 final class SegmentFile {
 
@@ -33,6 +37,10 @@ final class SegmentFile {
     private final SegmentFiles files;
     private volatile Path path;
     private final AtomicInteger holders = new AtomicInteger(1);
+    private final WriteBuffer buffer = new WriteBuffer();
+
+    /** Held while the file is written or truncated, since the buffer is also written by other threads than the appending one. */
+    private final Object writing = new Object();
     /** Null while the file is cold, or not created yet. */
     private volatile @Nullable FileChannel channel;
 
@@ -85,9 +93,9 @@ final class SegmentFile {
         return hold() && keepHeld(!deleted || channel != null);
     }
 
-    /** Holds the file if it is open now, for a thread that must not wait for the disk. */
-    boolean retainIfOpen() {
-        return hold() && keepHeld(channel != null);
+    /** Holds the file if it need not be opened to be read from a position on, for a thread that must not wait for the disk. */
+    boolean retainIfOpen(long position) {
+        return hold() && keepHeld(position >= buffer.start() || channel != null);
     }
 
     private boolean keepHeld(boolean keep) {
@@ -122,6 +130,8 @@ final class SegmentFile {
     }
 
     private synchronized void close() throws IOException {
+        buffer.truncate(0);
+        buffer.freeIfEmpty();
         FileChannel current = channel;
         if (current != null) {
             openSegments.closed(this);
@@ -166,6 +176,11 @@ final class SegmentFile {
     /** Whether the file is open, or can be opened within the limit of open segments. */
     boolean hasDescriptor() {
         return channel != null || !created || openSegments.makeRoom();
+    }
+
+    /** The position below which all bytes are in the file, and can be read from its {@link #channel}. */
+    long writtenEnd() {
+        return buffer.start();
     }
 
     /** Returns the channel, which stays open as long as the caller holds the file. */
@@ -229,6 +244,7 @@ final class SegmentFile {
 
     /** Opens another channel for reading, which the caller closes; fails when the file has lost its name. */
     FileChannel openAgain() throws IOException {
+        writeBuffered();
         FileChannel another = FileChannel.open(path, StandardOpenOption.READ);
         if (deleted) {
             another.close();
@@ -258,7 +274,7 @@ final class SegmentFile {
     long size() throws IOException {
         pin();
         try {
-            return created ? run(false, FileChannel::size) : 0;
+            return Math.max(buffer.end(), created ? run(false, FileChannel::size) : 0);
         } finally {
             release();
         }
@@ -269,13 +285,12 @@ final class SegmentFile {
         int start = into.position();
         pin();
         try {
-            return run(false, from -> {
-                boolean isAtEnd = false;
-                while (into.hasRemaining() && !isAtEnd) {
-                    isAtEnd = from.read(into, position + (into.position() - start)) < 0;
+            for (long at = position; into.hasRemaining(); at = position + (into.position() - start)) {
+                if (buffer.read(into, at) || !readWritten(into, at)) {
+                    break;
                 }
-                return into.position() - start;
-            });
+            }
+            return into.position() - start;
         } catch (IOException e) {
             throw DiskFault.of(path, e);
         } finally {
@@ -283,20 +298,66 @@ final class SegmentFile {
         }
     }
 
+    /** Reads some of the bytes before the buffered ones, whose place in the file may hold zeros; returns false at its end. */
+    private boolean readWritten(ByteBuffer into, long position) throws IOException {
+        if (!created) {
+            return false;
+        }
+        int length = Math.clamp(buffer.start() - position, 0, into.remaining());
+        int read = run(false, from -> from.read(into.slice(into.position(), length), position));
+        into.position(into.position() + Math.max(0, read));
+        return read >= 0;
+    }
+
+    /** As {@link #write}, but the bytes wait in the buffer while it and a share of the memory have room for them. */
+    void writeLater(ByteBuffer[] bytes, long position, MemoryShare memory) throws IOException {
+        if (!buffer.add(bytes, position, memory)) {
+            write(bytes, position);
+        }
+    }
+
+    /** Returns a copy of the buffered bytes. */
+    ByteBuffer buffered() {
+        synchronized (writing) {
+            ByteBuffer bytes = buffer.contents();
+            return ByteBuffer.allocate(bytes.remaining()).put(bytes).flip();
+        }
+    }
+
+    /** Writes the buffered bytes, and frees their memory. After a failure they are still buffered. */
+    void writeBuffered() throws IOException {
+        if (buffer.start() != WriteBuffer.EMPTY) {
+            write(new ByteBuffer[0], WriteBuffer.EMPTY);
+        }
+        buffer.freeIfEmpty();
+    }
+
     /**
-     * Writes all the bytes at {@code position}. They pass through a buffer outside the heap that is used again; the JDK
+     * Writes the buffered bytes, and behind them these at {@code position}. They pass through a buffer outside the heap that is used again; the JDK
      * would allocate and zero new ones for most writes of several buffers. Small writes of virtual threads do not, since
      * thousands of replicas may write their small files at the same time.
      */
     void write(ByteBuffer[] bytes, long position) throws IOException {
         pin();
         try {
-            run(true, to -> write(bytes, position, to));
+            synchronized (writing) {
+                ByteBuffer[] all = new ByteBuffer[1 + bytes.length];
+                all[0] = buffer.contents();
+                System.arraycopy(bytes, 0, all, 1, bytes.length);
+                long from = all[0].hasRemaining() ? buffer.start() : position;
+                if (from != WriteBuffer.EMPTY) {
+                    try {
+                        run(true, to -> write(all, from, to));
+                    } finally {
+                        unsynced = true;
+                    }
+                    buffer.written(all[0].remaining());
+                }
+            }
             for (ByteBuffer part : bytes) {
                 part.position(part.limit());
             }
         } finally {
-            unsynced = true;
             release();
         }
     }
@@ -311,7 +372,7 @@ final class SegmentFile {
                 ? ByteBuffer.allocate(size)
                 : Objects.requireNonNullElseGet(STAGING.poll(), () -> ByteBuffer.allocateDirect(STAGING_BYTES));
         try {
-            to.position(position);
+            long next = position;
             for (ByteBuffer part : bytes) {
                 for (int at = part.position(); at < part.limit(); ) {
                     int length = Math.min(part.limit() - at, staging.remaining());
@@ -319,11 +380,11 @@ final class SegmentFile {
                     staging.position(staging.position() + length);
                     at += length;
                     if (!staging.hasRemaining()) {
-                        writeOut(staging, to);
+                        next = writeOut(staging, to, next);
                     }
                 }
             }
-            writeOut(staging, to);
+            writeOut(staging, to, next);
             return size;
         } catch (IOException e) {
             throw DiskFault.of(path, e);
@@ -334,19 +395,24 @@ final class SegmentFile {
         }
     }
 
-    private static void writeOut(ByteBuffer staging, FileChannel to) throws IOException {
-        staging.flip();
-        while (staging.hasRemaining()) {
-            to.write(staging);
+    /** Returns the position after the written bytes. */
+    private static long writeOut(ByteBuffer staging, FileChannel to, long position) throws IOException {
+        long next = position;
+        for (staging.flip(); staging.hasRemaining(); ) {
+            next += to.write(staging, next);
         }
         staging.clear();
+        return next;
     }
 
     void truncate(long size) throws IOException {
         pin();
         try {
-            if (created) {
-                run(false, open -> open.truncate(size));
+            synchronized (writing) {
+                buffer.truncate(size);
+                if (created) {
+                    run(false, open -> open.truncate(size));
+                }
             }
         } catch (IOException e) {
             throw DiskFault.of(path, e);
@@ -368,6 +434,7 @@ final class SegmentFile {
         if (earlier != null) {
             throw earlier;
         }
+        writeBuffered();
         pin();
         try {
             return !created || run(false, this::force);

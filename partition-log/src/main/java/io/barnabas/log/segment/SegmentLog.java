@@ -1,6 +1,7 @@
 package io.barnabas.log.segment;
 
 import io.barnabas.log.LogSlice;
+import io.barnabas.log.MemoryShare;
 import io.barnabas.log.PartitionReplica.TimestampOffset;
 import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.rules.BatchHeader;
@@ -119,15 +120,39 @@ public final class SegmentLog implements Compactable, Closeable {
      * @throws IllegalArgumentException when a batch begins before the one ahead of it ends; then nothing is written
      */
     public void append(List<Pending> batches, long nowMs) throws IOException {
-        append(batches, nowMs, true);
+        append(batches, nowMs, true, null);
     }
 
-    /** Appends as {@link #append} does, for a caller that will not flush soon: no {@link SpaceAhead} is written. */
-    public void appendJournaled(List<Pending> batches, long nowMs) throws IOException {
-        append(batches, nowMs, false);
+    /**
+     * Appends as {@link #append} does, for a caller that will not flush soon: no {@link SpaceAhead} is written.
+     *
+     * @param buffers the memory in which the batches may wait until {@link #writeBuffered}, {@link #flush} or a larger write.
+     *     The end of the process loses them there. Null to write them now
+     */
+    public void appendJournaled(List<Pending> batches, long nowMs, @Nullable MemoryShare buffers) throws IOException {
+        append(batches, nowMs, false, buffers);
     }
 
-    private void append(List<Pending> batches, long nowMs, boolean withSpaceAhead) throws IOException {
+    /** Returns a copy of the batches that wait in memory, which are the last of the newest segment. */
+    public ByteBuffer buffered() {
+        return segments.all().getLast().file().buffered();
+    }
+
+    /** Writes the batches that wait in memory, without a sync. May run beside all other calls, and be repeated after a failure. */
+    public void writeBuffered() throws IOException {
+        // A segment is written completely before the next one begins.
+        SegmentFile newest = segments.all().getLast().file();
+        if (newest.retain()) {
+            try {
+                newest.writeBuffered();
+            } finally {
+                newest.release();
+            }
+        }
+    }
+
+    private void append(List<Pending> batches, long nowMs, boolean withSpaceAhead, @Nullable MemoryShare buffers)
+            throws IOException {
         long expected = logEndOffset();
         for (Pending batch : batches) {
             if (batch.header().baseOffset() < expected) {
@@ -148,7 +173,7 @@ public final class SegmentLog implements Compactable, Closeable {
                 size += batches.get(to).header().sizeInBytes();
                 to++;
             } while (to < batches.size() && fits(batches.get(to), size, firstMs, nowMs));
-            active.append(batches.subList(from, to), nowMs, withSpaceAhead);
+            active.append(batches.subList(from, to), nowMs, withSpaceAhead, buffers);
             from = to;
         }
     }
@@ -339,7 +364,7 @@ public final class SegmentLog implements Compactable, Closeable {
 
     /**
      * Returns what {@link #slice} would, if the batches were written a moment ago: their positions are then known, and their
-     * bytes are in the page cache. Returns null otherwise. Reads neither the file nor the index.
+     * bytes are in memory. Returns null otherwise. Reads neither the file nor the index.
      */
     public @Nullable LogSlice recentSlice(long offset, long upperOffset, int maxBytes, boolean atLeastOne) {
         return segments.all().getLast().recentSlice(offset, upperOffset, maxBytes, atLeastOne);

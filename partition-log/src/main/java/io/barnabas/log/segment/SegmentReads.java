@@ -47,7 +47,7 @@ final class SegmentReads {
             return new FileSlice(segment.file(), 0, 0, 0);
         }
         FileSlice slice = segment.slice(offset, upperOffset, maxBytes, atLeastOne);
-        if (slice.sizeInBytes() > 0) {
+        if (slice.bytesInFile() > 0) {
             // A cold file is opened now, while the reader can report that it is gone.
             segment.file().channel();
         }

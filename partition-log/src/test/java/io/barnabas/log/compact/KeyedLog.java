@@ -181,13 +181,7 @@ final class KeyedLog {
 
     static ByteBuffer bytesOf(LogSlice slice) throws IOException {
         try {
-            ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
-            while (bytes.hasRemaining()) {
-                if (slice.channel().read(bytes, slice.position() + bytes.position()) < 0) {
-                    throw new AssertionError("the file ends within the slice");
-                }
-            }
-            return bytes.flip();
+            return slice.bytes();
         } finally {
             slice.release();
         }

@@ -3,6 +3,7 @@ package io.barnabas.log.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.log.FlushMode;
+import io.barnabas.log.MemoryShare;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.segment.SegmentFiles;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class DiskQueuesTest {
     private final Queue<Runnable> syncs = new ArrayDeque<>();
     private final DiskWriter writer = new DiskWriter(
             new DiskWriter.Disk(SegmentFiles.direct(), Path.of("unused"), mark -> new CompletableFuture<>(), () -> 0),
-            new DiskWriter.Settings(FlushMode.ASYNC, JournalConfig.of(0), () -> false),
+            new DiskWriter.Settings(FlushMode.ASYNC, JournalConfig.of(0), () -> false, new MemoryShare("buffers", 1)),
             new DiskThreads(rounds::add, syncs::add, Runnable::run),
             new LogMetrics(),
             () -> {});
@@ -56,6 +57,9 @@ class DiskQueuesTest {
         WaitingLog(boolean isSmall) {
             this.isSmall = isSmall;
         }
+
+        @Override
+        public void writeBuffered() {}
 
         @Override
         public void waitsIn(LongSupplier queueTurns) {

@@ -63,6 +63,14 @@ class JournalPowerLossTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBatchThatItsSegmentRefusesIsKeptUntilTheLogIsOpenedAgain(boolean crashes) throws Exception {
+        for (int seed = 0; seed < 5; seed++) {
+            new JournalSimulation(seed, Sabotage.NONE).reopenAfterRefusedWrite(crashes);
+        }
+    }
+
     @Test
     void aFullJournalIsBypassedAndLosesNothing() throws Exception {
         assertThat(series(1, Sabotage.NONE).metrics.bypassedFullJournal.sum()).isPositive();

@@ -1,10 +1,12 @@
 package io.barnabas.log.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.FlushMode;
 import io.barnabas.log.LogFeatures;
+import io.barnabas.log.MemoryShare;
 import io.barnabas.log.index.IndexSink;
 import io.barnabas.log.journal.DiskThreads;
 import io.barnabas.log.journal.DiskWriter;
@@ -74,6 +76,9 @@ final class JournalSimulation {
     private static final JournalConfig CONFIG = new JournalConfig(16 << 10, 8 << 10, SMALL, 1);
     private static final SegmentLogConfig SEGMENTS =
             new SegmentLogConfig(1_500, 3_600_000, 300, DecompressionBudget.alone());
+    /** Enough for some of the logs, so that batches are written both at once and later. */
+    private static final int BUFFERS = 2_000;
+
     private static final String MARK = "mark";
 
     final LogMetrics metrics = new LogMetrics();
@@ -92,6 +97,7 @@ final class JournalSimulation {
     private SegmentFiles files;
     private DiskWriter writer;
     private long values;
+    private boolean refusesSegments;
 
     JournalSimulation(long seed, Sabotage sabotage) throws IOException {
         this.random = new SplittableRandom(seed);
@@ -110,7 +116,7 @@ final class JournalSimulation {
         List.of(rounds, syncs, checkpoints).forEach(Deque::clear);
         writer = new DiskWriter(
                 new DiskWriter.Disk(files, JOURNAL, this::storeMark, () -> Long.MAX_VALUE),
-                new DiskWriter.Settings(FlushMode.SYNC, CONFIG, () -> true),
+                new DiskWriter.Settings(FlushMode.SYNC, CONFIG, () -> true, new MemoryShare("buffers", BUFFERS)),
                 new DiskThreads(rounds::add, syncs::add, checkpoints::add),
                 metrics,
                 () -> {});
@@ -150,6 +156,8 @@ final class JournalSimulation {
                 logs.get(random.nextInt(logs.size())).change();
             } else if (choice < 27) {
                 writer.tick();
+            } else if (choice < 29) {
+                writer.writeBuffers();
             } else {
                 runOne(choice < 60 ? rounds : choice < 80 ? syncs : checkpoints);
             }
@@ -249,6 +257,38 @@ final class JournalSimulation {
         assertThat(log.log.endOffset()).isEqualTo(offset);
         assertThat(log.log.startOffset()).isEqualTo(Math.min(offset, ends.get(4)));
         return wasCut;
+    }
+
+    /**
+     * Closes a log whose last batches are only in memory and in the journal, while no segment can be written, and opens it
+     * again without a restart.
+     *
+     * @param crashes whether the power goes instead, after checkpoints have had their chance
+     */
+    void reopenAfterRefusedWrite(boolean crashes) throws IOException {
+        Log log = logs.getFirst();
+        log.append(10);
+        runAll();
+        refusesSegments = true;
+        assertThatThrownBy(log.log::close).hasMessageContaining("No space left");
+        refusesSegments = false;
+        for (int i = 0; i < 100; i++) {
+            writer.tick();
+            List.of(rounds, checkpoints).forEach(this::runOne);
+        }
+        assertThat(metrics.checkpoint.snapshot().count()).isZero();
+        if (crashes) {
+            crashAndCheck();
+            return;
+        }
+        log.open(ReplicaLog.Replay.NOTHING);
+        log.check();
+        for (int i = 0; i < 100; i++) {
+            writer.tick();
+            List.of(rounds, checkpoints).forEach(this::runOne);
+        }
+        assertThat(metrics.checkpoint.snapshot().count()).isPositive();
+        crashAndCheck();
     }
 
     private void runAll() {
@@ -497,6 +537,14 @@ final class JournalSimulation {
         public FileChannel open(Path file) throws IOException {
             boolean isSegment = file.toString().endsWith(".log");
             return new ForwardingChannel(super.open(file)) {
+                @Override
+                public int write(ByteBuffer bytes) throws IOException {
+                    if (isSegment && refusesSegments) {
+                        throw new IOException("No space left on device");
+                    }
+                    return super.write(bytes);
+                }
+
                 @Override
                 public void force(boolean metaData) throws IOException {
                     boolean isLeftOut = switch (sabotage) {

@@ -178,8 +178,8 @@ final class FaultyFiles implements SegmentFiles {
         }
 
         @Override
-        public int write(ByteBuffer src, long position) {
-            throw new UnsupportedOperationException("the log appends at the channel's position");
+        public int write(ByteBuffer src, long position) throws IOException {
+            return position(position).write(src);
         }
 
         @Override

@@ -54,16 +54,7 @@ final class Fixture {
     /** The bytes of a slice, which is released. */
     static ByteBuffer bytesOf(LogSlice slice) throws IOException {
         try {
-            ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
-            long at = slice.position();
-            while (bytes.hasRemaining()) {
-                int read = slice.channel().read(bytes, at);
-                if (read < 0) {
-                    throw new AssertionError("the file ends within the slice");
-                }
-                at += read;
-            }
-            return bytes.flip();
+            return slice.bytes();
         } finally {
             slice.release();
         }

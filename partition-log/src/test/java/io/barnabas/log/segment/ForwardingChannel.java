@@ -48,8 +48,9 @@ public class ForwardingChannel extends FileChannel {
     }
 
     @Override
-    public int write(ByteBuffer src, long position) {
-        throw new UnsupportedOperationException("the log appends at the channel's position");
+    public int write(ByteBuffer src, long position) throws IOException {
+        // Subclasses then have to intercept only one kind of write.
+        return position(position).write(src);
     }
 
     @Override

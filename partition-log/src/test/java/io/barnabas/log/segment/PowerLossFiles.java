@@ -356,8 +356,8 @@ public final class PowerLossFiles implements SegmentFiles {
         }
 
         @Override
-        public int write(ByteBuffer src, long at) {
-            throw new UnsupportedOperationException("the log appends at the channel's position");
+        public int write(ByteBuffer src, long at) throws IOException {
+            return position(at).write(src);
         }
 
         @Override

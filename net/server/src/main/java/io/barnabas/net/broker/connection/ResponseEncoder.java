@@ -88,7 +88,7 @@ final class ResponseEncoder {
                     return;
                 }
                 length += current.readableBytes() + sliced.sizeInBytes();
-                all.add(new SliceRegion(sliced));
+                SliceRegion.addTo(all, sliced);
                 current = allocator.buffer();
                 all.add(current);
             } else {

@@ -3,7 +3,6 @@ package io.barnabas.net.broker.connection;
 import io.barnabas.log.LogSlice;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -21,7 +20,7 @@ import org.apache.kafka.common.record.internal.RecordsSend;
 public final class SliceRecords implements BaseRecords {
 
     private final LogSlice slice;
-    private final long position;
+    private final int skippedBytes;
     private final int sizeInBytes;
     private final AtomicBoolean released = new AtomicBoolean();
 
@@ -33,7 +32,7 @@ public final class SliceRecords implements BaseRecords {
     /** Takes ownership of the slice, and sends only some of its batches. */
     public SliceRecords(LogSlice slice, int skippedBytes, int sizeInBytes) {
         this.slice = slice;
-        this.position = slice.position() + skippedBytes;
+        this.skippedBytes = skippedBytes;
         this.sizeInBytes = sizeInBytes;
     }
 
@@ -47,7 +46,19 @@ public final class SliceRecords implements BaseRecords {
     }
 
     long position() {
-        return position;
+        return slice.position() + skippedBytes;
+    }
+
+    /** How many of the first bytes can be sent from the {@link #channel}. */
+    int bytesInFile() {
+        return Math.clamp(slice.bytesInFile() - skippedBytes, 0, sizeInBytes);
+    }
+
+    /** Appends some of the bytes to a buffer. */
+    void read(ByteBuf into, int from, int length) throws IOException {
+        into.ensureWritable(length);
+        slice.read(into.nioBuffer(into.writerIndex(), length), skippedBytes + from);
+        into.writerIndex(into.writerIndex() + length);
     }
 
     /** Releases the slice, whether sent or unsent. Calls after the first do nothing. */
@@ -89,13 +100,7 @@ public final class SliceRecords implements BaseRecords {
     /** Appends the records to a buffer, and releases the slice. */
     void copyTo(ByteBuf into) {
         try {
-            for (int copied = 0; copied < sizeInBytes; ) {
-                int read = into.writeBytes(channel(), position + copied, sizeInBytes - copied);
-                if (read < 0) {
-                    throw new EOFException("the segment ends early");
-                }
-                copied += read;
-            }
+            read(into, 0, sizeInBytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {

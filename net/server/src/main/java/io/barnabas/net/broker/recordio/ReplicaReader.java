@@ -1,13 +1,10 @@
 package io.barnabas.net.broker.recordio;
 
-import io.barnabas.log.LogSlice;
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.PartitionReplica.OffsetQuery;
 import io.barnabas.log.ReadOutcome;
 import io.barnabas.net.Causes;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
@@ -60,7 +57,7 @@ record ReplicaReader(PartitionReplica replica, IsolationLevel isolation, long de
                 try {
                     memory.reserve(records.records().sizeInBytes());
                     yield new Batches(
-                            bytes(records.records()),
+                            records.records().bytes(),
                             records.aborted(),
                             from,
                             records.offsets().limit(isolation),
@@ -70,15 +67,5 @@ record ReplicaReader(PartitionReplica replica, IsolationLevel isolation, long de
                 }
             }
         };
-    }
-
-    private static ByteBuffer bytes(LogSlice slice) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
-        while (bytes.hasRemaining()) {
-            if (slice.channel().read(bytes, slice.position() + bytes.position()) < 0) {
-                throw new EOFException("the segment ends early");
-            }
-        }
-        return bytes.flip();
     }
 }

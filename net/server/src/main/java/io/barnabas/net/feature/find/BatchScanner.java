@@ -14,7 +14,6 @@ import io.barnabas.net.Causes;
 import io.barnabas.net.feature.find.rules.Findings.Reason;
 import io.barnabas.net.feature.find.rules.Match;
 import io.barnabas.net.feature.find.rules.RecordMatcher;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -206,9 +205,7 @@ final class BatchScanner {
         while (bytes.position() < size) {
             // The JDK keeps a native buffer as large as the largest read of each thread.
             bytes.limit(Math.min(size, bytes.position() + CHUNK));
-            if (slice.channel().read(bytes, slice.position() + bytes.position()) < 0) {
-                throw new EOFException("the segment ends early");
-            }
+            slice.read(bytes, bytes.position());
         }
         return bytes.flip();
     }

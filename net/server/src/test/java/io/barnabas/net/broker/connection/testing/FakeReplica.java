@@ -425,6 +425,11 @@ public final class FakeReplica implements PartitionReplica, AutoCloseable {
         }
 
         @Override
+        public void read(ByteBuffer into, int from) throws IOException {
+            file.read(into, position + from);
+        }
+
+        @Override
         public FileChannel channel() {
             return file;
         }
