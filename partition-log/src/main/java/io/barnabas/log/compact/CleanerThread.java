@@ -2,6 +2,7 @@ package io.barnabas.log.compact;
 
 import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.ThreadPools;
 import io.barnabas.log.TimeOfDay;
 import io.barnabas.log.rules.CleanPlan;
 import io.barnabas.log.segment.CorruptLogException;
@@ -11,17 +12,23 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compacts the logs of a node on a single thread, the dirtiest of the due ones first. */
+/** Looks for the logs of a node that are due for compaction, and has a few threads clean them, the dirtiest first. */
 public final class CleanerThread implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CleanerThread.class);
@@ -34,17 +41,22 @@ public final class CleanerThread implements AutoCloseable {
     private final Supplier<? extends Collection<? extends CleanableLog>> logs;
     private final TimeOfDay time;
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private final LogCleaner cleaner;
-    private final Map<String, Long> restUntilMs = new HashMap<>();
+    /** One for each thread. */
+    private final List<LogCleaner> cleaners;
+
+    private final Executor workers;
+    private final Map<String, Long> restUntilMs = new ConcurrentHashMap<>();
     private final Thread thread;
-    private volatile CleanerStatus status = CleanerStatus.NONE;
+    private final AtomicReference<CleanerStatus> status = new AtomicReference<>(CleanerStatus.NONE);
 
     /**
+     * @param threads how many logs may be cleaned at a time
      * @param decompression memory for decompressing batches
      * @param logs the logs that may be due, asked for before each pass; logs whose topics are not compacted may be among them
      * @param time the cluster's time; nothing is cleaned while it is unknown
      */
     public CleanerThread(
+            int threads,
             Supplier<CleanerConfig> config,
             DecompressionBudget decompression,
             Supplier<? extends Collection<? extends CleanableLog>> logs,
@@ -52,11 +64,12 @@ public final class CleanerThread implements AutoCloseable {
         this.config = config;
         this.logs = logs;
         this.time = time;
-        this.cleaner = new LogCleaner(
-                () -> config.get().dedupeBufferBytes(),
-                decompression,
-                new IoThrottle(() -> config.get().ioMaxBytesPerSecond(), System::nanoTime, this::rest),
-                this::isStopped);
+        IoThrottle throttle = new IoThrottle(() -> config.get().ioMaxBytesPerSecond(), System::nanoTime, this::rest);
+        this.cleaners = Stream.generate(() -> new LogCleaner(
+                        () -> config.get().dedupeBufferBytes(), decompression, throttle, this::isStopped))
+                .limit(threads)
+                .toList();
+        this.workers = ThreadPools.onDemand("log-cleaner", threads);
         this.thread = Thread.ofPlatform().name("log-cleaner").daemon().unstarted(this::run);
     }
 
@@ -69,7 +82,7 @@ public final class CleanerThread implements AutoCloseable {
 
     /** The work done so far. */
     public CleanerStatus status() {
-        return status;
+        return status.get();
     }
 
     private void run() {
@@ -108,15 +121,25 @@ public final class CleanerThread implements AutoCloseable {
             duePlan(log, now).ifPresent(plan -> due.add(new Due(log, plan.dirtyRatio())));
         }
         due.sort(Comparator.comparingDouble(Due::dirtyRatio).reversed());
-        for (Due next : due) {
+        Queue<Due> left = new ConcurrentLinkedQueue<>(due);
+        CompletableFuture.allOf(cleaners.stream()
+                        .limit(due.size())
+                        .map(cleaner -> CompletableFuture.runAsync(() -> cleanNext(cleaner, left), workers))
+                        .toArray(CompletableFuture[]::new))
+                .join();
+        return !due.isEmpty();
+    }
+
+    private void cleanNext(LogCleaner cleaner, Queue<Due> left) {
+        for (Due next = left.poll(); next != null; next = left.poll()) {
             long begunMs = time.expiryMs();
             if (isStopped() || begunMs == TimeOfDay.UNKNOWN) {
-                break;
+                return;
             }
             // The log and its settings may have changed while others were cleaned.
-            duePlan(next.log(), begunMs).ifPresent(plan -> clean(next.log(), plan, begunMs));
+            CleanableLog log = next.log();
+            duePlan(log, begunMs).ifPresent(plan -> clean(cleaner, log, plan, begunMs));
         }
-        return !due.isEmpty();
     }
 
     private Optional<CleanPlan> duePlan(CleanableLog log, long nowMs) {
@@ -133,7 +156,7 @@ public final class CleanerThread implements AutoCloseable {
         return Optional.of(plan).filter(CleanPlan::due);
     }
 
-    private void clean(CleanableLog log, CleanPlan plan, long nowMs) {
+    private void clean(LogCleaner cleaner, CleanableLog log, CleanPlan plan, long nowMs) {
         try {
             Optional<LogCleaner.Report> report = cleaner.clean(log, plan, nowMs);
             if (report.isPresent()) {
@@ -155,7 +178,7 @@ public final class CleanerThread implements AutoCloseable {
 
     private void cleaned(CleanableLog log, CleanPlan plan, LogCleaner.Report report, long startMs) {
         long end = time.nowMs();
-        status = status.plus(report, end, end - startMs);
+        status.updateAndGet(before -> before.plus(report, end, end - startMs));
         LOG.info(
                 "{}: cleaned offsets {} to {} in {} passes and {} ms: kept {} of {} records and {} of {}"
                         + " bytes, in {} of {} segments",
@@ -173,7 +196,7 @@ public final class CleanerThread implements AutoCloseable {
     }
 
     private void failed(CleanableLog log, long nowMs) {
-        status = status.plusFailure();
+        status.updateAndGet(CleanerStatus::plusFailure);
         restUntilMs.put(log.name(), nowMs + FAILED_BACKOFFS * config.get().backoffMs());
     }
 

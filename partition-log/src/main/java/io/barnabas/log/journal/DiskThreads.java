@@ -1,5 +1,6 @@
 package io.barnabas.log.journal;
 
+import io.barnabas.log.MachineSize;
 import io.barnabas.log.ThreadPools;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -13,15 +14,12 @@ import java.util.concurrent.ThreadPoolExecutor;
  */
 public record DiskThreads(Executor rounds, Executor syncs, Executor checkpoints) {
 
-    private static final int SYNC_THREADS = 8;
-    private static final int CHECKPOINT_THREADS = 4;
-
     /** Creates threads that start when there is work and end when there is none, so that they need not be closed. */
     public static DiskThreads named(String disk) {
         return new DiskThreads(
                 ThreadPools.onDemand("log-journal-" + disk, 1),
-                ThreadPools.onDemand("log-disk-" + disk, SYNC_THREADS),
-                ThreadPools.onDemand("log-checkpoint-" + disk, CHECKPOINT_THREADS));
+                ThreadPools.onDemand("log-disk-" + disk, MachineSize.HERE.syncThreads()),
+                ThreadPools.onDemand("log-checkpoint-" + disk, MachineSize.HERE.checkpointThreads()));
     }
 
     /** Whether a log waits for one of the {@link #syncs} threads. */

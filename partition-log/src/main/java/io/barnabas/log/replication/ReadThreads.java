@@ -1,5 +1,6 @@
 package io.barnabas.log.replication;
 
+import io.barnabas.log.MachineSize;
 import io.barnabas.log.ThreadPools;
 import java.nio.file.Path;
 import java.util.Map;
@@ -12,7 +13,6 @@ import java.util.concurrent.ThreadPoolExecutor;
  */
 final class ReadThreads {
 
-    static final int THREADS = 4;
     static final int MAX_WAITING = 1_024;
 
     private final Map<Path, ThreadPoolExecutor> pools = new ConcurrentHashMap<>();
@@ -23,7 +23,9 @@ final class ReadThreads {
      * @throws java.util.concurrent.RejectedExecutionException when the directory's queue is full
      */
     void execute(Path directory, Runnable read) {
-        pools.computeIfAbsent(directory, unused -> ThreadPools.onDemand("log-read", THREADS, MAX_WAITING))
+        pools.computeIfAbsent(
+                        directory,
+                        unused -> ThreadPools.onDemand("log-read", MachineSize.HERE.readThreads(), MAX_WAITING))
                 .execute(read);
     }
 

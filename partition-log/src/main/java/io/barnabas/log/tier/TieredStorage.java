@@ -2,6 +2,7 @@ package io.barnabas.log.tier;
 
 import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.MachineSize;
 import io.barnabas.log.RemoteStorageConfig;
 import io.barnabas.log.ThreadPools;
 import io.barnabas.log.TimeOfDay;
@@ -33,7 +34,6 @@ import org.slf4j.LoggerFactory;
 public final class TieredStorage implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TieredStorage.class);
     private static final long TICK_MS = 500;
-    private static final int UPLOAD_THREADS = 8;
     private static final int DOWNLOAD_THREADS = 16;
     private static final long INDEX_CACHE_BYTES = 16 << 20;
     private static final long SHARD_CACHE_BYTES = 4 << 20;
@@ -44,7 +44,7 @@ public final class TieredStorage implements AutoCloseable {
     private final DecompressionBudget decompression;
     private final long retentionCheckMs;
     private final TimeOfDay time;
-    private final ExecutorService uploads = pool("remote-upload", UPLOAD_THREADS);
+    private final ExecutorService uploads = pool("remote-upload", MachineSize.HERE.uploadThreads());
     private final ExecutorService downloads = pool("remote-download", DOWNLOAD_THREADS);
     private final DownloadCache<RemoteIndex> indexes =
             new DownloadCache<>(downloads, () -> INDEX_CACHE_BYTES, TieredStorage::elapsedMs, index -> {});
@@ -83,6 +83,7 @@ public final class TieredStorage implements AutoCloseable {
         this.retentionCheckMs = retentionCheckMs;
         // A thread of its own: a store that hangs must not hold up the compaction of other topics.
         this.cleaner = new CleanerThread(
+                1,
                 cleaning,
                 decompression,
                 () -> toClean.get().stream()

@@ -3,6 +3,7 @@ package io.barnabas.log.upkeep;
 import io.barnabas.log.CleanerConfig;
 import io.barnabas.log.DecompressionBudget;
 import io.barnabas.log.FlushMode;
+import io.barnabas.log.MachineSize;
 import io.barnabas.log.PartitionReplica.Offsets;
 import io.barnabas.log.ScrubConfig;
 import io.barnabas.log.TimeOfDay;
@@ -81,7 +82,12 @@ public final class ReplicaChores implements AutoCloseable {
         this.worklists = worklists;
         this.pace = pace;
         Supplier<? extends List<? extends KeptReplica>> toClean = worklists.newList();
-        this.cleaner = new CleanerThread(pace.cleaner(), decompression, () -> cleanable(toClean.get()), time);
+        this.cleaner = new CleanerThread(
+                MachineSize.HERE.compactionThreads(),
+                pace.cleaner(),
+                decompression,
+                () -> cleanable(toClean.get()),
+                time);
         this.indexRebuild = new IndexRebuild(worklists.newList(), pace.indexBytesPerSecond());
         this.scrubber = new Scrubber(worklists.newList(), pace.scrub(), time::nowMs);
         this.filters = new FilterBuilding(worklists.newList());

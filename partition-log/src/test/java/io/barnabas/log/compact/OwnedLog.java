@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A log that a test owns; changes of its files are made under its lock. */
-public final class OwnedLog implements CleanableLog {
+public class OwnedLog implements CleanableLog {
 
     private final SegmentLog segments;
     private final LogConfig config;

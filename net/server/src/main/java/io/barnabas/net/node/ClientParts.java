@@ -24,6 +24,7 @@ import io.barnabas.net.broker.transaction.LedPartitions;
 import io.barnabas.net.broker.transaction.MarkerWriter;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.LostTopic;
+import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.security.access.AccessControl;
 import io.barnabas.net.common.security.login.Mechanisms;
 import io.barnabas.net.common.security.quota.ClientQuotas;
@@ -191,8 +192,9 @@ final class ClientParts {
                 "max.connections",
                 () -> context.configAt(broker.quorum().image()).maxConnections(),
                 files.forClients());
-        KafkaEventLoops loops = new KafkaEventLoops(
-                links.eventLoops().stream().limit(config.sockets().threads()).toList());
+        KafkaEventLoops loops = new KafkaEventLoops(links.eventLoops().stream()
+                .limit(NodeKeys.NUM_NETWORK_THREADS.in(config.broker().explicit()))
+                .toList());
         stopSteps.add("the event loops", loops::close);
         AccessControl access = services.options().access();
         ClientQuotas quotas = services.options().quotas();

@@ -1,5 +1,6 @@
 package io.barnabas.net.node;
 
+import io.barnabas.log.MachineSize;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.StateBudget;
@@ -24,6 +25,7 @@ import io.barnabas.net.node.recovery.RecoveryFinisher;
 import io.barnabas.net.node.recovery.RecoveryProgress;
 import io.barnabas.net.node.settings.HiddenListener;
 import io.barnabas.net.node.settings.NodeConfig;
+import io.barnabas.net.node.settings.SizedSettings;
 import io.barnabas.net.raft.ReplicaLinks;
 import java.io.IOException;
 import java.time.Duration;
@@ -84,6 +86,7 @@ final class NodeStartup {
     void run() throws IOException, DataDirectoryException, NodeStartException, InterruptedException {
         long begun = System.nanoTime();
         LOG.info("{}", context.memory());
+        LOG.info("{}", SizedSettings.describe(config, MachineSize.HERE));
         HiddenListener.validationError(config.raft()).ifPresent(LOG::warn);
 
         DataDirectories directories = DataDirectories.open(config);
@@ -105,7 +108,6 @@ final class NodeStartup {
         obstacle = "the node is starting: reading its logs";
         FileNeeds files = countFiles(directories);
         ReplicaLinks links = cluster.links(directories.metadata(), quorum, recovery);
-        LOG.info("partition threads (lanes): {}", links.eventLoops().size());
         PartitionHost host = cluster.openPartitions(directories, quorum, links);
 
         // Clients are sent here as soon as the node has registered, so everything that takes time comes before.

@@ -122,8 +122,8 @@ public final class NodeKeys {
             authentication. A listener that is not listed here must be named after its protocol.""");
     public static final Setting<Integer> NUM_NETWORK_THREADS =
             CLIENTS.add("num.network.threads", integer(1, 1024), 3, """
-            Maximum number of lanes (event loops) that serve client connections. On a machine with many lanes, set it
-            to num.lanes.""");
+            Maximum number of lanes (event loops) that serve client connections. If it is not set, a node with more
+            lanes raises it to their number.""");
     public static final Setting<Integer> NUM_LANES = CLIENTS.add("num.lanes", integer(0, 32), 0, """
             Number of lanes, which are the event loops that run the partitions. Each lane has two connections to
             every other node. 0 means one lane for every two CPUs, up to 16. Nodes can have different numbers, but
@@ -239,7 +239,8 @@ public final class NodeKeys {
             Maximum size of the journal of each log directory. A journal starts at 2 MiB, even if this value is
             smaller. One fsync of the journal makes the small batches of all partitions durable. A larger journal
             needs fewer checkpoints, but takes longer to replay after a crash. With 0, no journal is written and each
-            partition syncs its own segment; you can then delete the journal directory after a clean shutdown.""");
+            partition syncs its own segment; you can then delete the journal directory after a clean shutdown. If it is
+            not set, a node raises it to 128 MiB for each lane, up to a quarter of the heap.""");
     public static final Setting<Boolean> LOG_FOLLOWER_EVICT =
             STORAGE.add("log.follower.cache.evict", bool(), true, """
             Whether followers evict synced records from the page cache, which leaves more of the cache to leaders.
@@ -274,7 +275,7 @@ public final class NodeKeys {
             Time that compaction waits when no log needs to be compacted.""");
     public static final Setting<Long> LOG_CLEANER_DEDUPE_BUFFER_SIZE =
             STORAGE.add("log.cleaner.dedupe.buffer.size", longInteger(1 << 20), 128 << 20, """
-            Off-heap memory, in bytes, for the keys of the log that is being compacted. Each key takes 24 bytes. If
+            Off-heap memory, in bytes, for the keys of each log that is being compacted. Each key takes 24 bytes. If
             the keys do not fit, compaction takes several passes.""");
     public static final Setting<Double> LOG_CLEANER_IO_MAX_BYTES_PER_SECOND = STORAGE.add(
             "log.cleaner.io.max.bytes.per.second",

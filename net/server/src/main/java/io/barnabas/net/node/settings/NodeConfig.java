@@ -112,10 +112,9 @@ public record NodeConfig(
      *
      * @param maxConnections {@code max.connections}
      * @param idle {@code connections.max.idle.ms}
-     * @param threads {@code num.network.threads}
      * @param maxRequestBytes {@code socket.request.max.bytes}
      */
-    public record Sockets(int maxConnections, Duration idle, int threads, int maxRequestBytes) {}
+    public record Sockets(int maxConnections, Duration idle, int maxRequestBytes) {}
 
     /** The address that clients bootstrap from, as host:port. */
     public String bootstrap() {
@@ -209,6 +208,35 @@ public record NodeConfig(
         Properties properties = new Properties();
         properties.putAll(settings);
         return new NodeConfigReader("node settings", directory, properties).read(LOG::warn);
+    }
+
+    /** Returns this with more explicit settings, which must be among those that are read where they are used. */
+    NodeConfig withExplicit(Map<String, String> settings) {
+        BrokerSettings changed = new BrokerSettings(
+                broker.autoCreateTopics(),
+                broker.numPartitions(),
+                broker.maxRequestBytes(),
+                broker.maxFetchBytes(),
+                broker.fetchSessionSlots(),
+                Map.copyOf(settings));
+        return new NodeConfig(
+                nodeId,
+                rack,
+                logDirs,
+                metadataDir,
+                listeners,
+                advertised,
+                raft,
+                changed,
+                sockets,
+                clients,
+                http,
+                log,
+                groups,
+                transactions,
+                heartbeatInterval,
+                sessionTimeout,
+                leaderBalance);
     }
 
     /** Every directory that the node uses: the one of the metadata first, then the other log directories. */

@@ -98,7 +98,6 @@ final class NodeConfigReader {
                 new NodeConfig.Sockets(
                         get(NodeKeys.MAX_CONNECTIONS),
                         millis(NodeKeys.CONNECTIONS_MAX_IDLE_MS),
-                        get(NodeKeys.NUM_NETWORK_THREADS),
                         get(NodeKeys.SOCKET_REQUEST_MAX_BYTES)),
                 security.clients(
                         get(NodeKeys.LISTENERS).stream().map(this::withProtocol).toList()),

@@ -1,6 +1,6 @@
 package io.barnabas.net.node.settings;
 
-import io.barnabas.net.common.config.NodeKeys;
+import io.barnabas.log.MachineSize;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.node.settings.NodeConfig.ElectionTimeout;
@@ -32,9 +32,6 @@ public final class RaftSettings {
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
 
     private static final int METADATA_DATA_THREADS = 1;
-    /** The lanes of a node by default. The other processors are for the threads of disks, and for the kernel. */
-    private static final int LANES = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 16);
-
     private static final Window METADATA_WINDOW = new Window(32, 8 << 20, 1 << 20);
     private static final Window PARTITION_WINDOW = new Window(64, 8 << 20, 1 << 20);
 
@@ -105,7 +102,7 @@ public final class RaftSettings {
                 PARTITION_WINDOW,
                 memory,
                 largestPartitionFrame(config),
-                lanes(config),
+                SizedSettings.lanes(config.broker().explicit(), MachineSize.HERE),
                 config.raft().tls());
     }
 
@@ -123,11 +120,6 @@ public final class RaftSettings {
                 MESSAGE_MARGIN,
                 1,
                 tls);
-    }
-
-    private static int lanes(NodeConfig config) {
-        int wanted = NodeKeys.NUM_LANES.in(config.broker().explicit());
-        return wanted == 0 ? LANES : wanted;
     }
 
     /** The largest message between the nodes of a partition: one with the largest batch that a topic may allow. */

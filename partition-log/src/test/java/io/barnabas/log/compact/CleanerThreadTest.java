@@ -1,0 +1,96 @@
+package io.barnabas.log.compact;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.barnabas.log.CleanerConfig;
+import io.barnabas.log.DecompressionBudget;
+import io.barnabas.log.TimeOfDay;
+import io.barnabas.log.index.IndexSink;
+import io.barnabas.log.rules.LogConfig;
+import io.barnabas.log.segment.SegmentFiles;
+import io.barnabas.log.segment.SegmentLog;
+import io.barnabas.log.segment.SegmentLogConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CleanerThreadTest {
+
+    private static final LogConfig CONFIG = LogConfig.DEFAULT
+            .with(new LogConfig.Segments(4_000, 3_600_000, 300))
+            .with(new LogConfig.Compaction(true, 3_600_000, 0, Long.MAX_VALUE, 0));
+    private static final long NOW = 1_000_000;
+
+    private static final TimeOfDay STILL = new TimeOfDay() {
+        @Override
+        public long nowMs() {
+            return NOW;
+        }
+
+        @Override
+        public long expiryMs() {
+            return NOW;
+        }
+    };
+
+    private final CompletableFuture<Void> disk = new CompletableFuture<>();
+    private final AtomicInteger begun = new AtomicInteger();
+
+    @Test
+    void severalThreadsCleanDifferentLogsAtTheSameTime(@TempDir Path directory) throws IOException {
+        List<KeyedLog> models = new ArrayList<>();
+        List<OwnedLog> logs = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            models.add(new KeyedLog(new SplittableRandom(i), 10));
+            logs.add(filled(Files.createDirectory(directory.resolve("log-" + i)), models.get(i)));
+        }
+
+        try (CleanerThread cleaner =
+                new CleanerThread(3, () -> CleanerConfig.DEFAULT, DecompressionBudget.alone(), () -> logs, STILL)) {
+            cleaner.start();
+            await().untilAtomic(begun, count -> assertThat(count).isEqualTo(3));
+            disk.complete(null);
+            await().until(() -> cleaner.status().cleanings() == logs.size());
+            assertThat(cleaner.status().failures()).isZero();
+        } finally {
+            disk.complete(null);
+        }
+
+        for (int i = 0; i < logs.size(); i++) {
+            try (SegmentLog log = logs.get(i).segments()) {
+                models.get(i).cleaned(log.cleanedTo(), NOW, CONFIG.compaction());
+                models.get(i).check(log);
+            }
+        }
+    }
+
+    /** Returns a log whose cleaning waits for the {@link #disk}. */
+    private OwnedLog filled(Path directory, KeyedLog model) throws IOException {
+        SegmentLog log = SegmentLog.open(
+                SegmentFiles.direct(),
+                directory,
+                SegmentLogConfig.of(CONFIG, DecompressionBudget.alone()),
+                IndexSink.NONE,
+                0);
+        for (int i = 0; i < 100; i++) {
+            model.append(log, NOW);
+        }
+        return new OwnedLog(log, CONFIG, log.logEndOffset(), model.lastOffsets()) {
+            @Override
+            public synchronized <T> Optional<T> exclusively(Change<T> change) throws IOException {
+                begun.incrementAndGet();
+                disk.join();
+                return super.exclusively(change);
+            }
+        };
+    }
+}
