@@ -25,6 +25,7 @@ public final class StateBudget {
     private static final long MEASURE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Supplier<MetadataImage> image;
+    private final long heapBytes;
     private final StateSizes sizes;
     private final Map<StateLimit, Long> loggedNs = new EnumMap<>(StateLimit.class);
 
@@ -34,8 +35,19 @@ public final class StateBudget {
     private long measuredNs = System.nanoTime() - MEASURE_INTERVAL_NS;
 
     public StateBudget(long heapBytes, Supplier<MetadataImage> image) {
+        this.heapBytes = heapBytes;
         this.image = image;
         this.sizes = new StateSizes(heapBytes);
+    }
+
+    /** The heap that this node has for entries. */
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    /** Admits no more than a node with this heap does, since every node has to hold the entries. */
+    public synchronized void limitTo(long otherHeapBytes) {
+        sizes.resize(Math.min(heapBytes, otherHeapBytes));
     }
 
     /** Notes the present size of state that is not in the metadata. */

@@ -10,7 +10,7 @@ public final class StateSizes {
     private static final int RESERVE_PERCENT = 5;
     private static final long ORDINARY_CONTENT_BYTES = 8 << 10;
 
-    private final long heapBytes;
+    private long heapBytes;
     private final long[] used = new long[StateLimit.values().length];
     private final long[] reserved = new long[used.length];
 
@@ -24,6 +24,11 @@ public final class StateSizes {
      */
     public static long growth(long bytesBefore, long bytesAfter) {
         return bytesAfter <= ORDINARY_CONTENT_BYTES ? 0 : Math.max(0, bytesAfter - bytesBefore);
+    }
+
+    /** Takes the limits from another size of the heap. */
+    public void resize(long heapBytes) {
+        this.heapBytes = heapBytes;
     }
 
     public void set(StateLimit kind, long bytes) {

@@ -81,6 +81,14 @@ public final class AdminApis {
             CHOSEN_NODE,
             new JsonEnvelope<>(Nothing.class, TaskProblem.All.class));
 
+    /** The bytes of a node's heap from which it takes the limits on stored entries. */
+    public static final AdminApi<Nothing, Long> HEAP_FOR_ENTRIES = row(
+            "heap for entries",
+            carrier(DESCRIBE_LOG_DIRS, 4, 10_161, "reports on heaps"),
+            DESCRIBE_CLUSTER,
+            CHOSEN_NODE,
+            new JsonEnvelope<>(Nothing.class, Long.class));
+
     public static final AdminApi<Query, Listing> SET_ASIDE_LIST =
             setAside(DESCRIBE_CLUSTER, new SetAsideEnvelope<>("list", Listing.class));
 

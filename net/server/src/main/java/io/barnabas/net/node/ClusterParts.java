@@ -265,6 +265,7 @@ final class ClusterParts {
                 partitions);
         context.start(readiness.task(), partitions);
         context.start(isr.task(), partitions);
+        context.start(new SmallestHeap(broker, broker.budget()).task(), partitions);
         context.start(
                 new SetAsideCleaner(broker).task().hangsAfter(Duration.ofHours(1)),
                 context.startThread("set-aside-cleaner"));

@@ -120,6 +120,12 @@ public final class NodeServices {
                         AdminApis.TASK_PROBLEMS,
                         (_, _) -> CompletableFuture.completedFuture(
                                 new TaskProblem.All(broker.tasks().problems())));
+        extensions
+                .admin()
+                .serve(
+                        AdminApis.HEAP_FOR_ENTRIES,
+                        (_, _) -> CompletableFuture.completedFuture(
+                                broker.budget().heapBytes()));
         extensions.findings().add(new TaskSurvey(broker));
         new SetAsideRequests(broker).register(extensions.admin());
 

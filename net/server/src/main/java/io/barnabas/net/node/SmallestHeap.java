@@ -1,0 +1,68 @@
+package io.barnabas.net.node;
+
+import io.barnabas.metadata.StateBudget;
+import io.barnabas.metadata.rules.image.NodeInfo;
+import io.barnabas.net.admin.AdminApis;
+import io.barnabas.net.admin.message.Nothing;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.tasks.Task;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Limits the stored entries to what the node with the smallest heap can hold. Heaps follow the machines, so they may differ. Each
+ * node is asked until it has answered since its start, and counts until it is removed from the cluster.
+ */
+final class SmallestHeap {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private final Broker broker;
+    private final StateBudget budget;
+    private final Map<Integer, Heap> heaps = new ConcurrentHashMap<>();
+
+    private record Heap(long nodeEpoch, long bytes) {}
+
+    SmallestHeap(Broker broker, StateBudget budget) {
+        this.broker = broker;
+        this.budget = budget;
+    }
+
+    Task task() {
+        return new Task("comparing the heaps of the nodes", INTERVAL, () -> {
+            var _ = compare();
+        });
+    }
+
+    /** Completes when the nodes have answered or failed to. A node of an earlier release does not know the request. */
+    CompletableFuture<Void> compare() {
+        Map<Integer, NodeInfo> nodes = broker.quorum().image().nodes();
+        heaps.keySet().retainAll(nodes.keySet());
+        apply();
+        return CompletableFuture.allOf(nodes.values().stream()
+                .filter(node -> node.id() != broker.nodeId() && !node.fenced() && !isKnown(node))
+                .map(this::ask)
+                .toArray(CompletableFuture[]::new));
+    }
+
+    private boolean isKnown(NodeInfo node) {
+        Heap known = heaps.get(node.id());
+        return known != null && known.nodeEpoch() == node.epoch();
+    }
+
+    private CompletableFuture<Void> ask(NodeInfo node) {
+        return broker.peers()
+                .ask(node, AdminApis.HEAP_FOR_ENTRIES, Nothing.INSTANCE, INTERVAL)
+                .thenAccept(bytes -> {
+                    heaps.put(node.id(), new Heap(node.epoch(), bytes));
+                    apply();
+                })
+                .exceptionally(_ -> null);
+    }
+
+    private synchronized void apply() {
+        budget.limitTo(heaps.values().stream().mapToLong(Heap::bytes).min().orElse(Long.MAX_VALUE));
+    }
+}
