@@ -77,19 +77,6 @@ check_jvm_options() {
   java=$kept
 }
 
-# The usual heap of 512 MB, with as much again in buffers, would have the kernel kill a node in a small container without a word.
-fit_heap() {
-  local file limit=''
-  [[ " $java ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" != *[[:space:]]-Xm[xs]* ]] || return 0
-  for file in "$root"/sys/fs/cgroup/{memory.max,memory/memory.limit_in_bytes}; do
-    if [ -r "$file" ]; then read -r limit <"$file" || true; fi
-  done
-  [[ $limit =~ ^[0-9]{1,10}$ ]] && limit=$((limit >> 20)) && [ "$limit" -lt 1024 ] || return 0
-  REPLY=$((limit < 384 ? 128 : limit / 3))
-  java+=" -Xmx${REPLY}m"
-  say "the container's memory limit is $limit MB, so the heap is $REPLY MB; a node under load needs at least 512 MB"
-}
-
 # Whether a variable or a mounted server.properties lists several voters. Only the speed of the node depends on the answer.
 lists_several_voters() {
   local name file text list=$'(^|\n)[ \t]*((controller\\.)?quorum\\.voters|initial\\.controllers)[^\n]*[,\\]'

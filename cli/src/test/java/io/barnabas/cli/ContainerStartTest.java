@@ -150,17 +150,6 @@ class ContainerStartTest extends ContainerFixture {
     }
 
     @Test
-    void theHeapFitsASmallContainerUnlessOneIsGiven() throws Exception {
-        write("sys/fs/cgroup/memory.max", "max\n");
-        assertThat(runScript().command()).doesNotContain("-Xmx");
-
-        write("sys/fs/cgroup/memory.max", (512 << 20) + "\n");
-
-        assertThat(runScript().command()).contains("-Xmx170m");
-        assertThat(runScript("KAFKA_HEAP_OPTS=-Xmx300m").command()).containsOnlyOnce("-Xmx");
-    }
-
-    @Test
     void aListenerMayBeGivenByHostAndPort() throws Exception {
         mount("/kafka");
 

@@ -8,10 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command that {@code bin/barnabas} starts, as seen by a program that stands in for Java. */
 class LauncherTest {
@@ -42,9 +46,12 @@ class LauncherTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    private String run(Map<String, String> environment) throws IOException {
+    private String run(Map<String, String> environment, String... arguments) throws IOException {
+        List<String> line = new ArrayList<>(List.of(home.resolve("bin/barnabas").toString(), "node", "start"));
+        line.addAll(List.of(arguments));
         ProcessBuilder builder =
-                new ProcessBuilder(home.resolve("bin/barnabas").toString(), "node", "start").redirectErrorStream(true);
+                new ProcessBuilder(line).directory(home.toFile()).redirectErrorStream(true);
+        builder.environment().put("BARNABAS_ROOT", home.toString());
         builder.environment().keySet().removeIf(name -> name.startsWith("LC_") || name.startsWith("LANG"));
         builder.environment().putAll(environment);
         try (InputStream output = builder.start().getInputStream()) {
@@ -81,5 +88,74 @@ class LauncherTest {
                     .contains("-Xss512k");
         }
         assertThat(run(Map.of("BARNABAS_JAVA_OPTS", "-Xmx1g"))).contains("-XX:+UseParallelGC", "-Xmx1g");
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.createDirectories(home.resolve(name).getParent());
+        Files.writeString(home.resolve(name), text);
+    }
+
+    private void machine(long megabytes, String listeners) throws IOException {
+        write("proc/meminfo", "MemTotal:       " + (megabytes << 10) + " kB\nMemFree: 1 kB\n");
+        write(
+                "a node.properties",
+                "#listeners=PLAINTEXT://old:1\nadvertised.listeners=PLAINTEXT://node1:9092\n" + listeners);
+    }
+
+    private List<String> sizes(String javaOptions, String... arguments) throws IOException {
+        return List.of(run(Map.of("BARNABAS_JAVA_OPTS", javaOptions), arguments).split("\\s+")).stream()
+                .filter(option -> option.matches("-Xmx.*|-XX:\\+Use.*GC"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            16384  | listeners=PLAINTEXT://node1:9092                         | 4096 | G1
+            16384  | listeners = A://127.0.0.1:1,B://:2                       | 4096 | G1
+            16384  | listeners=A://localhost:1,\\~B://0.0.0.0:2               | 4096 | G1
+            262144 | listeners=PLAINTEXT://node1:9092                         | 8192 | G1
+            4096   | listeners=PLAINTEXT://node1:9092                         | 1024 | Parallel
+            1500   | listeners=PLAINTEXT://node1:9092                         | 512  | Parallel
+            16384  | listeners=A://127.0.0.2:1,B://localhost:2,C://[::1]:3    | 512  | Parallel
+            16384  | node.id=1                                                | 512  | Parallel
+            600    | node.id=1                                                | 200  | Parallel
+            """)
+    void theHeapFollowsTheMachineUnlessTheNodeIsLocal(long memory, String listeners, int heap, String collector)
+            throws IOException {
+        machine(memory, listeners.replace("~", "\r\n  "));
+
+        assertThat(sizes("", "--config", "a node.properties", "--format"))
+                .isEqualTo(sizes("", "--config=a node.properties"))
+                .containsExactly("-Xmx" + heap + "m", "-XX:+Use" + collector + "GC");
+    }
+
+    @Test
+    void theLimitOfAContainerOrAServiceCountsInsteadOfTheMachine() throws IOException {
+        machine(65_536, "listeners=PLAINTEXT://node1:9092");
+        write("sys/fs/cgroup/memory.max", "max\n");
+        write("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n");
+        assertThat(sizes("", "--container")).contains("-Xmx512m");
+
+        write("proc/self/cgroup", "0::/system.slice/barnabas.service\n");
+        write("sys/fs/cgroup/system.slice/memory.max", (8L << 30) + "\n");
+        write("sys/fs/cgroup/system.slice/barnabas.service/memory.max", (16L << 30) + "\n");
+        assertThat(sizes("", "--config", "a node.properties")).contains("-Xmx2048m");
+        assertThat(sizes("", "--container")).contains("-Xmx2048m");
+
+        write("sys/fs/cgroup/memory.max", (512 << 20) + "\n");
+        assertThat(run(Map.of(), "--container")).contains(" -Xmx170m ", "limited to 512 MB");
+    }
+
+    @Test
+    void aHeapThatTheUserNamesWinsAndGetsItsCollector() throws IOException {
+        machine(16_384, "");
+
+        assertThat(sizes("-Xmx300m -Xmx2G")).containsExactly("-XX:+UseG1GC", "-Xmx300m", "-Xmx2G");
+        assertThat(sizes("-Xms3g")).containsExactly("-Xmx3072m", "-XX:+UseG1GC");
+        assertThat(sizes("-XX:MaxRAMPercentage=50")).containsExactly("-XX:+UseG1GC");
+        assertThat(run(Map.of("JAVA_TOOL_OPTIONS", "-Xmx300m"))).doesNotContain("-Xmx");
+
+        write("conf/jvm.options", "-Xmx4g\n-XX:+UseParallelGC\n");
+        assertThat(sizes("")).containsExactly("-Xmx4g", "-XX:+UseParallelGC");
     }
 }

@@ -38,6 +38,8 @@ final class NodeProgram {
     private static List<String> java() {
         List<String> line = new ArrayList<>();
         line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        // What the launcher chooses for a local node.
+        line.addAll(List.of("-Xmx512m", "-XX:+UseParallelGC"));
         try (InputStream options = NodeProgram.class.getResourceAsStream("jvm.options")) {
             new String(options.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
