@@ -102,12 +102,16 @@ final class Segment {
         if (firstTimestamp < 0 && extent.maxTimestamp() >= 0) {
             HeaderCursor cursor = new HeaderCursor(file, 0, extent.size());
             for (BatchHeader header = cursor.next(); header != null && firstTimestamp < 0; header = cursor.next()) {
-                // Not below the time by which the batch rolled this segment, or each one like it would roll another.
-                long claimed = header.tellsMaxTimestamp() ? -1 : header.baseTimestamp();
-                firstTimestamp = Math.max(claimed, timestampOf(header, cursor.position()));
+                firstTimestamp = rollTimestampOf(header, cursor.position());
             }
         }
         return firstTimestamp;
+    }
+
+    /** Not below the time by which the batch rolled this segment, or each one like it would roll another. */
+    private long rollTimestampOf(BatchHeader header, long position) throws IOException {
+        long claimed = header.tellsMaxTimestamp() ? -1 : header.baseTimestamp();
+        return Math.max(claimed, timestampOf(header, position));
     }
 
     /**
@@ -148,6 +152,10 @@ final class Segment {
                 entries.add(after, header);
                 tail.add(header, after.size(), writtenNs);
                 after = plus(after, header);
+            }
+            if (before.size() == 0 && after.maxTimestamp() >= 0) {
+                // The next append would otherwise have to open the file for it.
+                firstTimestamp = rollTimestampOf(batches.getFirst().header(), 0);
             }
             // A flush may have cleared the flag before the write. One that sees the new extent must find it set.
             dirty.set(true);
