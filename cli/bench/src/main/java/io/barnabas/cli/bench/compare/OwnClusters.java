@@ -43,8 +43,9 @@ final class OwnClusters {
                 .orElseThrow(() -> new CommandFailedException("found no free ports above " + port));
         List<Integer> ports = IntStream.range(first, first + nodes).boxed().toList();
         Path home = directory.resolve(name);
-        ComparedCluster cluster =
-                new ComparedCluster(new BarnabasSystem(Map.of(), false).layOut(home, ports), nodes, ports, home);
+        // The balancer would move a leader in the middle of a measurement.
+        BarnabasSystem system = new BarnabasSystem(Map.of("balance.mode", "off"), false);
+        ComparedCluster cluster = new ComparedCluster(system.layOut(home, ports), nodes, ports, home);
         alsoKill(cluster::close);
         cluster.start();
         return cluster;
