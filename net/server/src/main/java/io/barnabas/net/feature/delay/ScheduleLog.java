@@ -23,27 +23,39 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
 
-/** The log of a schedule topic, for its leader: applies the committed records to a {@link Schedule}, and appends notes. */
+/** The log of a schedule topic: applies the committed records to a {@link Schedule}, and appends the notes of its leader. */
 final class ScheduleLog {
 
     private static final int CHUNK_BYTES = 128 << 10;
 
-    private final Term term;
     private final PartitionReplica replica;
     private final RecordReader reader;
     private final ClusterClock clock;
     private final Schedule schedule;
+    private final long startOffset;
     private long position;
+    private @Nullable BatchHeader lastBatch;
 
-    ScheduleLog(Term term, RecordMemory memory, ClusterClock clock, Schedule schedule) {
+    ScheduleLog(PartitionReplica replica, RecordMemory memory, ClusterClock clock, Schedule schedule) {
         this.clock = clock;
-        this.term = term;
-        this.replica = term.replica();
+        this.replica = replica;
         // The intake has limited the size of the records, and all of them must be applied.
         this.reader = new RecordReader(PartitionReader.of(replica), memory, CHUNK_BYTES, Integer.MAX_VALUE);
         this.schedule = schedule;
-        this.position = replica.offsets().logStartOffset();
+        this.startOffset = replica.offsets().logStartOffset();
+        this.position = startOffset;
+    }
+
+    /** The next records were deleted, so the reading has to begin again. */
+    static final class TrimmedException extends IllegalStateException {
+
+        private static final long serialVersionUID = 1;
+
+        TrimmedException() {
+            super("the log was trimmed while it was read");
+        }
     }
 
     /** The offset below which the log is applied. */
@@ -70,6 +82,7 @@ final class ScheduleLog {
         RecordReader.Progress read = reader.read(position, Long.MAX_VALUE, new RecordReader.Visitor() {
             @Override
             public boolean enter(BatchHeader batch, boolean hasRecords) {
+                lastBatch = batch;
                 schedule.skip(hasRecords ? BatchHeader.SIZE : batch.sizeInBytes());
                 return true;
             }
@@ -82,14 +95,43 @@ final class ScheduleLog {
             }
         });
         if (read.wasDeleted()) {
-            throw new IllegalStateException("the log was trimmed while it was read");
+            throw new TrimmedException();
         }
         position = read.next();
         return position > before;
     }
 
+    /** The last batch from which something was applied; null when there is none. */
+    @Nullable
+    BatchHeader lastBatch() {
+        return lastBatch;
+    }
+
+    /**
+     * Whether the log still begins where the reading began, and still has a batch that was read. It then has all earlier ones too.
+     * Even committed records can be replaced, after disks have lost writes.
+     */
+    boolean stillHas(@Nullable BatchHeader batch) throws IOException {
+        boolean[] isFound = {batch == null};
+        if (batch != null) {
+            reader.read(batch.baseOffset(), batch.nextOffset(), new RecordReader.Visitor() {
+                @Override
+                public boolean enter(BatchHeader stored, boolean hasRecords) {
+                    isFound[0] = stored.equals(batch);
+                    return false;
+                }
+
+                @Override
+                public boolean accept(RecordStream record) {
+                    return false;
+                }
+            });
+        }
+        return isFound[0] && replica.offsets().logStartOffset() == startOffset;
+    }
+
     /** Appends notes as one batch, in this term or not at all. */
-    CompletableFuture<AppendOutcome> append(List<Note> notes) {
+    CompletableFuture<AppendOutcome> append(Term term, List<Note> notes) {
         Header[] headers = {new RecordHeader(Note.HEADER, null)};
         long nowMs = clock.nowMs();
         SimpleRecord[] records = notes.stream()

@@ -16,7 +16,6 @@ import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.feature.delay.rules.Delivery;
 import io.barnabas.net.feature.delay.rules.Dispatcher;
 import io.barnabas.net.feature.delay.rules.Listing;
-import io.barnabas.net.feature.delay.rules.MemoryAccount;
 import io.barnabas.net.feature.delay.rules.Note;
 import io.barnabas.net.feature.delay.rules.Schedule;
 import io.barnabas.net.feature.delay.rules.Scheduled;
@@ -26,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -81,13 +81,14 @@ final class Scheduler {
     private boolean isTrimming;
     private long carriedTo = -1;
 
-    Scheduler(Shared shared, Term term) {
+    /** @param followed what this node has read before it was elected */
+    Scheduler(Shared shared, Term term, Optional<FollowerIndex> followed) {
         this.shared = shared;
         this.term = term;
         this.name = term.replica().topic();
         this.target = new Target(shared.broker(), term.targetId(), this::isActive);
         this.reporter = new ConditionReporter(shared.broker(), shared.conditions(), term, target);
-        this.thread = Thread.ofVirtual().name("scheduler-" + name).unstarted(this::run);
+        this.thread = Thread.ofVirtual().name("scheduler-" + name).unstarted(() -> run(followed));
     }
 
     /** The time by which records are due. */
@@ -131,13 +132,15 @@ final class Scheduler {
         question.answer().completeExceptionally(new IOException("the leader of " + name + " is loading or busy"));
     }
 
-    private void run() {
+    private void run(Optional<FollowerIndex> followed) {
         PartitionReplica.Registration watch = term.replica().watch(wake::release);
         try {
             try {
+                Optional<ScheduleIndex> begun =
+                        followed.isPresent() ? followed.get().handOver() : Optional.empty();
                 // The first load is the only one unless the log comes from another cluster.
-                if (!serve(false)) {
-                    serve(true);
+                if (!serve(begun.isPresent() ? begun.get() : ScheduleIndex.empty(shared, term, false), false)) {
+                    serve(ScheduleIndex.empty(shared, term, true), true);
                 }
             } catch (IOException | RuntimeException e) {
                 fail(e);
@@ -163,14 +166,11 @@ final class Scheduler {
     }
 
     /** Loads the schedule and delivers until the term ends; returns false when a takeover is needed first. */
-    private boolean serve(boolean takesOver) throws IOException, InterruptedException {
-        try (RocksStore store = new RocksStore(
-                        shared.directory().resolve(term.scheduleId().toString()), shared.memory());
-                MemoryAccount account =
-                        new MemoryAccount(shared.broker().recordMemory().scheduled())) {
-            Schedule schedule = new Schedule(store, term.partitions(), takesOver, account);
-            ScheduleLog log = new ScheduleLog(
-                    term, shared.broker().recordMemory(), shared.broker().clock(), schedule);
+    private boolean serve(ScheduleIndex index, boolean takesOver) throws IOException, InterruptedException {
+        try (index) {
+            Schedule schedule = index.schedule();
+            ScheduleLog log = index.log();
+            long fromOffset = log.position();
             catchUp(log, schedule);
             if (!schedule.lineage().equals(term.lineage())) {
                 if (!takesOver && log.position() > 0) {
@@ -179,9 +179,10 @@ final class Scheduler {
                 takeOver(log, schedule);
             }
             LOG.info(
-                    "{}: {} records are waiting; loaded in {} ms",
+                    "{}: {} records are waiting; loaded from offset {} in {} ms",
                     name,
                     schedule.waitingCount(),
+                    fromOffset,
                     elapsedMs() - begunMs);
             isLoaded = true;
             reporter.loaded();
@@ -248,7 +249,7 @@ final class Scheduler {
                     partition);
         }
         for (List<Note> notes; !(notes = takeover.nextBatch()).isEmpty(); ) {
-            while (log.append(notes).join() instanceof AppendOutcome.Refused refused) {
+            while (log.append(term, notes).join() instanceof AppendOutcome.Refused refused) {
                 if (isFinal(refused)) {
                     throw new IOException(refused.message());
                 }
@@ -334,7 +335,7 @@ final class Scheduler {
     }
 
     private void append(ScheduleLog log, Dispatcher dispatcher, List<Note> notes) {
-        log.append(notes)
+        log.append(term, notes)
                 .thenAccept(outcome -> post(() -> {
                     if (outcome instanceof AppendOutcome.Appended appended) {
                         dispatcher.appended(appended.baseOffset() + notes.size());

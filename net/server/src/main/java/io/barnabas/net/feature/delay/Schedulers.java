@@ -15,8 +15,8 @@ import io.barnabas.tasks.Task;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a {@link Scheduler} for each schedule topic that this node leads. Without schedule topics it has no thread and no files. */
+/** Runs a {@link Scheduler} for each schedule topic that this node leads, and a {@link FollowerIndex} for each long one that it follows. Without schedule topics it has no thread and no files. */
 public final class Schedulers implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Schedulers.class);
@@ -41,6 +41,7 @@ public final class Schedulers implements AutoCloseable {
     private final Path directory;
     private final ProducerIds producerIds;
     private final Map<UUID, Scheduler> running = new ConcurrentHashMap<>();
+    private final Map<UUID, FollowerIndex> following = new ConcurrentHashMap<>();
     private final UnopenedSchedules unopened;
     private MetadataQuorum.@Nullable Subscription subscription;
     private @Nullable RunningTask supervisor;
@@ -112,17 +113,39 @@ public final class Schedulers implements AutoCloseable {
     private void supervise() {
         running.values().stream().filter(scheduler -> !scheduler.isActive()).forEach(Scheduler::stop);
         running.values().removeIf(scheduler -> !scheduler.thread().isAlive());
+        following.forEach((id, follower) -> {
+            if (Term.ofReplica(broker, id)
+                    .filter(follower.term()::sharesIndexWith)
+                    .isEmpty()) {
+                follower.stop();
+            }
+        });
+        following.values().removeIf(follower -> !follower.thread().isAlive());
         MetadataImage image = broker.quorum().image();
         scheduleTopics(image)
                 .filter(topic -> !isClosed && !running.containsKey(topic.id()))
-                .flatMap(topic -> Term.of(broker, topic.id()).stream())
-                .forEach(term -> {
-                    Scheduler scheduler = new Scheduler(shared(), term);
-                    scheduler.start();
-                    running.put(term.scheduleId(), scheduler);
-                });
+                .flatMap(topic -> Term.ofReplica(broker, topic.id()).stream())
+                .forEach(this::begin);
         unopened.report(image, scheduleTopics(image));
         releaseIfIdle();
+    }
+
+    private void begin(Term term) {
+        FollowerIndex follower = following.get(term.scheduleId());
+        if (follower != null && (follower.isStopped() || !follower.term().sharesIndexWith(term))) {
+            // It still uses the directory of the index.
+            return;
+        }
+        if (term.isLeader()) {
+            Scheduler scheduler =
+                    new Scheduler(shared(), term, Optional.ofNullable(following.remove(term.scheduleId())));
+            scheduler.start();
+            running.put(term.scheduleId(), scheduler);
+        } else if (follower == null && FollowerIndex.isWorthwhile(term)) {
+            FollowerIndex begun = new FollowerIndex(shared(), term);
+            begun.thread().start();
+            following.put(term.scheduleId(), begun);
+        }
     }
 
     private Scheduler.Shared shared() {
@@ -134,7 +157,7 @@ public final class Schedulers implements AutoCloseable {
 
     /** The shared memory must outlive the schedulers. */
     private void releaseIfIdle() {
-        if (shared != null && running.isEmpty()) {
+        if (shared != null && running.isEmpty() && following.isEmpty()) {
             shared.memory().close();
             shared = null;
         }
@@ -157,16 +180,19 @@ public final class Schedulers implements AutoCloseable {
         }
         long deadlineNs = System.nanoTime() + STOP_TIMEOUT.toNanos();
         try {
-            for (Scheduler scheduler : List.copyOf(running.values())) {
-                scheduler.stop();
-            }
-            for (Scheduler scheduler : List.copyOf(running.values())) {
-                if (!scheduler.thread().join(Duration.ofNanos(deadlineNs - System.nanoTime()))) {
+            running.values().forEach(Scheduler::stop);
+            following.values().forEach(FollowerIndex::stop);
+            for (Thread thread : Stream.concat(
+                            running.values().stream().map(Scheduler::thread),
+                            following.values().stream().map(FollowerIndex::thread))
+                    .toList()) {
+                if (!thread.join(Duration.ofNanos(deadlineNs - System.nanoTime()))) {
                     LOG.warn("a scheduler is still waiting for another node");
                     return;
                 }
             }
             running.clear();
+            following.clear();
             releaseIfIdle();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -18,8 +18,15 @@ import java.util.UUID;
  */
 record Term(PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId, int partitions, String lineage) {
 
+    private static final int NOT_LEADER = -1;
+
     /** Returns the current term; empty unless this node has to deliver the records of the topic. */
     static Optional<Term> of(Broker broker, UUID scheduleId) {
+        return ofReplica(broker, scheduleId).filter(Term::isLeader);
+    }
+
+    /** As {@link #of}, but also while this node's replica does not lead. */
+    static Optional<Term> ofReplica(Broker broker, UUID scheduleId) {
         MetadataImage image = broker.quorum().image();
         TopicInfo schedule = image.topic(scheduleId).orElse(null);
         TopicInfo target = schedule == null
@@ -30,7 +37,7 @@ record Term(PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId,
             return Optional.empty();
         }
         PartitionReplica.Leadership leadership = replica.leadership();
-        if (!leadership.local() || replica.isCopy() || isCopy(schedule) || isCopy(target)) {
+        if (replica.isCopy() || isCopy(schedule) || isCopy(target)) {
             return Optional.empty();
         }
         PartitionInfo partition = schedule.partitions().getFirst();
@@ -39,11 +46,21 @@ record Term(PartitionReplica replica, int epoch, UUID scheduleId, UUID targetId,
                 + partition.recovery().map(PartitionInfo.Recovery::epoch).orElse(-1);
         return Optional.of(new Term(
                 replica,
-                leadership.epoch(),
+                leadership.local() ? leadership.epoch() : NOT_LEADER,
                 scheduleId,
                 target.id(),
                 target.partitions().size(),
                 lineage));
+    }
+
+    boolean isLeader() {
+        return epoch != NOT_LEADER;
+    }
+
+    /** Whether the two differ at most in who leads, so that they have the same index. */
+    boolean sharesIndexWith(Term other) {
+        return equals(
+                new Term(other.replica, epoch, other.scheduleId, other.targetId, other.partitions, other.lineage));
     }
 
     static boolean isCopy(TopicInfo topic) {

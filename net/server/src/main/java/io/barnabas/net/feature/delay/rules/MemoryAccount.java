@@ -10,9 +10,15 @@ public final class MemoryAccount implements AutoCloseable {
 
     private final MemoryShare share;
     private long held;
+    private boolean isSuspended;
 
     public MemoryAccount(MemoryShare share) {
         this.share = share;
+    }
+
+    /** Sets whether {@link #tryTake} fails, so that the memory is left to the schedules that deliver. */
+    public void suspend(boolean suspends) {
+        isSuspended = suspends;
     }
 
     boolean hasRoom() {
@@ -20,7 +26,7 @@ public final class MemoryAccount implements AutoCloseable {
     }
 
     boolean tryTake(long bytes) {
-        boolean isTaken = share.tryTake(bytes);
+        boolean isTaken = !isSuspended && share.tryTake(bytes);
         held += isTaken ? bytes : 0;
         return isTaken;
     }
