@@ -118,7 +118,7 @@ class LauncherTest {
             1500   | listeners=PLAINTEXT://node1:9092                         | 512  | Parallel
             16384  | listeners=A://127.0.0.2:1,B://localhost:2,C://[::1]:3    | 512  | Parallel
             16384  | node.id=1                                                | 512  | Parallel
-            600    | node.id=1                                                | 200  | Parallel
+            600    | node.id=1                                                | 512  | Parallel
             """)
     void theHeapFollowsTheMachineUnlessTheNodeIsLocal(long memory, String listeners, int heap, String collector)
             throws IOException {
@@ -152,8 +152,10 @@ class LauncherTest {
 
         assertThat(sizes("-Xmx300m -Xmx2G")).containsExactly("-XX:+UseG1GC", "-Xmx300m", "-Xmx2G");
         assertThat(sizes("-Xms3g")).containsExactly("-Xmx3072m", "-XX:+UseG1GC");
-        assertThat(sizes("-XX:MaxRAMPercentage=50")).containsExactly("-XX:+UseG1GC");
-        assertThat(run(Map.of("JAVA_TOOL_OPTIONS", "-Xmx300m"))).doesNotContain("-Xmx");
+        assertThat(sizes("-XX:MaxRAMPercentage=75")).containsExactly("-Xmx512m", "-XX:+UseParallelGC");
+        assertThat(sizes("-Xmx2g @more.options")).containsExactly("-XX:+UseParallelGC", "-Xmx2g");
+        assertThat(run(Map.of("JAVA_TOOL_OPTIONS", "-Xmx100m"))).contains(" -Xmx512m ");
+        assertThat(run(Map.of("_JAVA_OPTIONS", "-XX:+UseSerialGC"))).doesNotContain("-XX:+UseParallelGC");
 
         write("conf/jvm.options", "-Xmx4g\n-XX:+UseParallelGC\n");
         assertThat(sizes("")).containsExactly("-Xmx4g", "-XX:+UseParallelGC");
