@@ -2,7 +2,10 @@ package io.barnabas.net.feature.delay;
 
 import io.barnabas.log.PartitionReplica;
 import io.barnabas.log.rules.BatchHeader;
+import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.Causes;
+import io.barnabas.net.broker.Broker;
+import io.barnabas.net.broker.objectstore.StorageLayout;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,6 +32,7 @@ final class FollowerIndex {
     private static final long ENOUGH_SPACE = 20L << 30;
 
     private static final Duration POLL = Duration.ofMillis(200);
+    private static final int IDLE_POLLS = 25;
     private static final Duration RETRY = Duration.ofMinutes(5);
 
     private final Scheduler.Shared shared;
@@ -40,15 +44,25 @@ final class FollowerIndex {
     /** Belongs to the thread until that has ended. */
     private @Nullable ScheduleIndex index;
 
+    private long idlePolls;
+
     FollowerIndex(Scheduler.Shared shared, Term term) {
         this.shared = shared;
         this.term = term;
         this.thread = Thread.ofVirtual().name("index-" + term.replica().topic()).unstarted(this::run);
     }
 
-    static boolean isWorthwhile(Term term) {
+    static boolean isWorthwhile(Broker broker, Term term) {
         PartitionReplica.Offsets offsets = term.replica().offsets();
-        return offsets.highWatermark() - offsets.logStartOffset() >= MIN_RECORDS;
+        return offsets.highWatermark() - offsets.logStartOffset() >= MIN_RECORDS && !isTiered(broker, term);
+    }
+
+    /** Only the leader knows where a log begins that is also in the remote storage. */
+    private static boolean isTiered(Broker broker, Term term) {
+        MetadataImage image = broker.quorum().image();
+        return image.topic(term.scheduleId())
+                .filter(topic -> StorageLayout.dependsOnStore(image, topic))
+                .isPresent();
     }
 
     Term term() {
@@ -121,7 +135,7 @@ final class FollowerIndex {
 
     private Duration follow() throws IOException {
         if (index == null) {
-            if (!isWorthwhile(term)) {
+            if (!isWorthwhile(shared.broker(), term)) {
                 return POLL;
             }
             requireSpace();
@@ -131,11 +145,15 @@ final class FollowerIndex {
         ScheduleLog log = index.log();
         BatchHeader before = log.lastBatch();
         boolean hasRead = log.applyNext();
-        if (hasRead) {
+        idlePolls = hasRead ? 0 : idlePolls + 1;
+        if (idlePolls % IDLE_POLLS == 0) {
             requireSpace();
         }
+        if (idlePolls == IDLE_POLLS) {
+            index.store().flush();
+        }
         // Checked after the read, which must continue the same log. Without a read only a trim matters.
-        if (!log.stillHas(hasRead ? before : null)) {
+        if (!log.stillHas(hasRead ? before : null) || isTiered(shared.broker(), term)) {
             discard();
         }
         return hasRead ? Duration.ZERO : POLL;

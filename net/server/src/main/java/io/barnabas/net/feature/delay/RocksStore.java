@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.CompressionType;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -167,6 +168,16 @@ final class RocksStore implements SortedStore, AutoCloseable {
             }
             cursor.status();
             return keys;
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+    }
+
+    /** Frees this store's part of the shared write buffers. RocksDB does that only for a store that is being written. */
+    void flush() {
+        try (FlushOptions flush = new FlushOptions()) {
+            write();
+            db.flush(flush.setWaitForFlush(false));
         } catch (RocksDBException e) {
             throw failure(e);
         }

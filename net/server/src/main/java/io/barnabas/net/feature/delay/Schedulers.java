@@ -141,7 +141,7 @@ public final class Schedulers implements AutoCloseable {
                     new Scheduler(shared(), term, Optional.ofNullable(following.remove(term.scheduleId())));
             scheduler.start();
             running.put(term.scheduleId(), scheduler);
-        } else if (follower == null && FollowerIndex.isWorthwhile(term)) {
+        } else if (follower == null && FollowerIndex.isWorthwhile(broker, term)) {
             FollowerIndex begun = new FollowerIndex(shared(), term);
             begun.thread().start();
             following.put(term.scheduleId(), begun);
