@@ -7,9 +7,13 @@ import io.barnabas.net.admin.message.Nothing;
 import io.barnabas.net.broker.Broker;
 import io.barnabas.tasks.Task;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Limits the stored entries to what the node with the smallest heap can hold. Heaps follow the machines, so they may differ. Each
@@ -17,17 +21,21 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class SmallestHeap {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SmallestHeap.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private final Broker broker;
     private final StateBudget budget;
     private final Map<Integer, Heap> heaps = new ConcurrentHashMap<>();
 
+    private long applied;
+
     private record Heap(long nodeEpoch, long bytes) {}
 
     SmallestHeap(Broker broker, StateBudget budget) {
         this.broker = broker;
         this.budget = budget;
+        this.applied = budget.heapBytes();
     }
 
     Task task() {
@@ -63,6 +71,17 @@ final class SmallestHeap {
     }
 
     private synchronized void apply() {
-        budget.limitTo(heaps.values().stream().mapToLong(Heap::bytes).min().orElse(Long.MAX_VALUE));
+        Optional<Map.Entry<Integer, Heap>> smaller = heaps.entrySet().stream()
+                .filter(heap -> heap.getValue().bytes() < budget.heapBytes())
+                .min(Comparator.comparingLong(heap -> heap.getValue().bytes()));
+        long bytes = smaller.map(heap -> heap.getValue().bytes()).orElse(budget.heapBytes());
+        if (bytes != applied) {
+            applied = bytes;
+            budget.limitTo(bytes);
+            LOG.info(
+                    "the limits on stored entries follow the smallest heap: {} MB on node {}",
+                    bytes >> 20,
+                    smaller.map(Map.Entry::getKey).orElse(broker.nodeId()));
+        }
     }
 }
