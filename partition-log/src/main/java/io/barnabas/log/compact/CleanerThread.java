@@ -22,7 +22,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -47,7 +46,7 @@ public final class CleanerThread implements AutoCloseable {
     private final Executor workers;
     private final Map<String, Long> restUntilMs = new ConcurrentHashMap<>();
     private final Thread thread;
-    private final AtomicReference<CleanerStatus> status = new AtomicReference<>(CleanerStatus.NONE);
+    private volatile CleanerStatus status = CleanerStatus.NONE;
 
     /**
      * @param threads how many logs may be cleaned at a time
@@ -82,7 +81,7 @@ public final class CleanerThread implements AutoCloseable {
 
     /** The work done so far. */
     public CleanerStatus status() {
-        return status.get();
+        return status;
     }
 
     private void run() {
@@ -178,7 +177,9 @@ public final class CleanerThread implements AutoCloseable {
 
     private void cleaned(CleanableLog log, CleanPlan plan, LogCleaner.Report report, long startMs) {
         long end = time.nowMs();
-        status.updateAndGet(before -> before.plus(report, end, end - startMs));
+        synchronized (this) {
+            status = status.plus(report, end, end - startMs);
+        }
         LOG.info(
                 "{}: cleaned offsets {} to {} in {} passes and {} ms: kept {} of {} records and {} of {}"
                         + " bytes, in {} of {} segments",
@@ -196,7 +197,9 @@ public final class CleanerThread implements AutoCloseable {
     }
 
     private void failed(CleanableLog log, long nowMs) {
-        status.updateAndGet(CleanerStatus::plusFailure);
+        synchronized (this) {
+            status = status.plusFailure();
+        }
         restUntilMs.put(log.name(), nowMs + FAILED_BACKOFFS * config.get().backoffMs());
     }
 
