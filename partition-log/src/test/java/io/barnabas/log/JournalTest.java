@@ -13,6 +13,7 @@ import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.DiskFaults;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -117,6 +118,20 @@ class JournalTest {
         hosts.start(NODE);
 
         assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c", "3=d");
+    }
+
+    @Test
+    void theSurveyOfAFailedReplicaCountsItsBufferAndAHoleBeforeIt() throws Exception {
+        failLateWrite(BROKEN);
+        try (FileChannel segment =
+                FileChannel.open(logOf(partition).resolve(segmentName(0)), StandardOpenOption.WRITE)) {
+            segment.truncate(Batches.of("a").remaining());
+        }
+
+        LogRemains remains = hosts.host(NODE).remains(partition).get().orElseThrow();
+
+        assertThat(remains.endOffset()).isEqualTo(4);
+        assertThat(remains.lostOffsets()).isEqualTo(2);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.barnabas.log.replication;
 import io.barnabas.log.journal.JournaledWrite;
 import io.barnabas.log.journal.LogIdentity;
 import io.barnabas.log.producer.EvictedProducers;
+import io.barnabas.log.rules.BatchHeader;
 import io.barnabas.log.rules.ProducerLedger;
 import io.barnabas.log.segment.AbortedTransactions;
 import io.barnabas.log.segment.DiskFault;
@@ -289,9 +290,12 @@ final class LogFiles {
     /** Returns the batches that wait in memory for their segment. */
     List<JournaledWrite> unwritten() {
         ByteBuffer batches = segments.buffered();
-        return batches.hasRemaining()
-                ? List.of(new JournaledWrite(segments.newestBase(), segments.logEndOffset(), batches::duplicate))
-                : List.of();
+        if (!batches.hasRemaining()) {
+            return List.of();
+        }
+        // The batches before them were not synced, and a replay must notice if they are lost.
+        long from = BatchHeader.parse(batches, 0).baseOffset();
+        return List.of(new JournaledWrite(from, segments.logEndOffset(), batches::duplicate));
     }
 
     /** Whether {@link #leaveJournal} could not sync the segments. */

@@ -482,4 +482,9 @@ final class ReplicaLog implements Closeable {
             wantedStart = offset;
         }
     }
+
+    /** Returns the batches that are in the journal, and wait in memory for their segment. May be called by any thread. */
+    List<JournaledWrite> buffered() {
+        return files.unwritten();
+    }
 }

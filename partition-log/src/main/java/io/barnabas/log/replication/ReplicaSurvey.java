@@ -6,6 +6,7 @@ import io.barnabas.log.segment.LogSurvey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,25 +32,31 @@ final class ReplicaSurvey {
 
     /** Completes with what can be read of a failed replica; with empty when its disk does not show it. */
     synchronized CompletableFuture<Optional<LogRemains>> remains(LocalReplica failed) {
-        UUID id = failed.partitionId();
         // The threads for copies, since those for blocking steps also serve the replicas that work.
-        return results.computeIfAbsent(failed, _ -> CompletableFuture.supplyAsync(() -> read(id), environment.copier()))
+        return results.computeIfAbsent(
+                        failed, _ -> CompletableFuture.supplyAsync(() -> read(failed), environment.copier()))
                 .copy();
     }
 
-    private Optional<LogRemains> read(UUID partitionId) {
+    private Optional<LogRemains> read(LocalReplica failed) {
+        UUID partitionId = failed.partitionId();
         if (environment.directories().of(partitionId).isEmpty()) {
             // Its directory was taken out of log.dirs, and may still have everything.
             return Optional.empty();
         }
         try {
+            // In the order in which batches move: from the buffer of an open log to the disk's writer, or to the files.
+            ReplicaDriver driver = failed.driver();
+            List<JournaledWrite> buffered =
+                    driver == null ? List.of() : driver.log().buffered();
+            List<JournaledWrite> writes = new ArrayList<>(environment.disks().unreplayed(partitionId));
+            writes.addAll(buffered);
             Optional<Path> log = environment
                     .directories()
                     .filesOf(partitionId)
                     .map(root -> root.resolve(LocalReplica.LOG_DIRECTORY))
                     .filter(Files::isDirectory);
             long start = log.map(this::startOffset).orElse(0L);
-            List<JournaledWrite> writes = environment.disks().unreplayed(partitionId);
             LogRemains inSegments = log.isEmpty()
                     ? LogRemains.NOTHING
                     : LogSurvey.run(environment.files(), log.get(), start, JournaledWrite.asSpares(writes));

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class WriteBufferTest {
     Path directory;
 
     @Test
+    @Tag("search")
     void readsFindTheBytesWhereverTheyAre() throws Exception {
         Seeds.run("buffered writes", Seeds.bound(10, 200), random -> {
             Path path = Files.createTempDirectory(directory, "log").resolve("0.log");
