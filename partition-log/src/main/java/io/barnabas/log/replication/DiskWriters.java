@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -125,7 +126,11 @@ final class DiskWriters implements AutoCloseable {
     }
 
     private void checkpoint() {
-        writers.values().forEach(DiskWriter::tick);
+        writers.forEach((directory, writer) -> {
+            if (directory.offline().isEmpty()) {
+                writer.tick();
+            }
+        });
         releaseJournals();
     }
 
@@ -179,7 +184,7 @@ final class DiskWriters implements AutoCloseable {
                 new DiskWriter.Disk(
                         config.files(),
                         directory.journal(),
-                        directory::storeJournalMark,
+                        mark -> storeMark(directory, mark),
                         () -> directory.space().roomBytes()),
                 new DiskWriter.Settings(
                         config.flushMode(),
@@ -189,6 +194,13 @@ final class DiskWriters implements AutoCloseable {
                 DiskThreads.named(String.valueOf(directories.online().indexOf(directory))),
                 metrics,
                 afterRound);
+    }
+
+    /** The journal of an offline directory stays as it is: it may have the last batches of replicas that have left meanwhile. */
+    private static CompletableFuture<Void> storeMark(LogDirectory directory, byte @Nullable [] mark) {
+        return directory.offline().isPresent()
+                ? CompletableFuture.failedFuture(new IOException(directory + " is offline"))
+                : directory.storeJournalMark(mark);
     }
 
     /** Ends the journals, after the replicas were closed. One that cannot be ended is replayed at the next start. */
