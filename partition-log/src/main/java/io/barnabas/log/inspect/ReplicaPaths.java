@@ -61,8 +61,8 @@ public record ReplicaPaths(
         }
         if (!Files.exists(path) && isReplicaDirectory(path)) {
             throw new IOException("the directory " + given
-                    + " does not exist. A replica has no directory before its first write, and after a power"
-                    + " failure its records may exist only in the journal: specify the log directory instead");
+                    + " does not exist. A replica has no directory before its first write, and after a crash"
+                    + " its records may exist only in the journal: specify the log directory instead");
         }
         if (!Files.exists(path)) {
             throw new NoSuchFileException(given.toString());
