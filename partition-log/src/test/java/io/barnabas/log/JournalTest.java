@@ -11,6 +11,7 @@ import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.replication.ReplicaRetirement;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.DiskFaults;
+import io.barnabas.log.upkeep.KeptReplica;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
@@ -132,6 +133,23 @@ class JournalTest {
 
         assertThat(remains.endOffset()).isEqualTo(4);
         assertThat(remains.lostOffsets()).isEqualTo(2);
+    }
+
+    @Test
+    void aBatchThatItsSegmentRefusesComesBackWithItsOfflineDirectory() throws Exception {
+        KeptReplica other = (KeptReplica) hosts.leader(hosts.create("other", LogConfig.DEFAULT));
+        failLateWrite(BROKEN);
+        Path away = Files.move(hosts.directory(NODE), directory.resolve("away"));
+        other.fail("cannot write", BROKEN);
+        await().atMost(Duration.ofMinutes(3)).until(() -> !hosts.failures().isEmpty());
+        Files.move(away, hosts.directory(NODE));
+
+        hosts.host(NODE).remove(partition).get();
+        hosts.stop(NODE);
+        disk.failWrites(null);
+
+        assertThat(hosts.start(NODE).replica(partition).orElseThrow().offsets().logEndOffset())
+                .isEqualTo(4);
     }
 
     @Test
