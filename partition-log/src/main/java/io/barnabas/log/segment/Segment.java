@@ -140,7 +140,7 @@ final class Segment {
         }
         dirty.set(true);
         try {
-            if (buffers == null) {
+            if (buffers == null || leavesGap(before, batches)) {
                 file.write(bytes.toArray(new ByteBuffer[0]), before.size());
             } else {
                 file.writeLater(bytes.toArray(new ByteBuffer[0]), before.size(), buffers);
@@ -170,6 +170,11 @@ final class Segment {
             }
             throw e;
         }
+    }
+
+    /** A buffer never begins after a gap, so that its first offset tells where the file has to end. */
+    private static boolean leavesGap(Extent before, List<Pending> batches) {
+        return batches.getFirst().header().baseOffset() != before.nextOffset();
     }
 
     /** Sets the extent that was found in the file, which ends with it. */

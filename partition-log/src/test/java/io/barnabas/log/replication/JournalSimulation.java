@@ -267,8 +267,11 @@ final class JournalSimulation {
      */
     void reopenAfterRefusedWrite(boolean crashes) throws IOException {
         Log log = logs.getFirst();
-        log.append(10);
-        runAll();
+        // A batch that follows a gap is written at once.
+        while (log.log.buffered().isEmpty()) {
+            log.append(10);
+            runAll();
+        }
         refusesSegments = true;
         assertThatThrownBy(log.log::close).hasMessageContaining("No space left");
         refusesSegments = false;
