@@ -65,7 +65,7 @@ class ReassignmentTest {
                     .doesNotHaveDuplicates();
             await().atMost(TIMEOUT).until(() -> replicaDirectories(nodes, 1) == 0);
             for (int id : List.of(2, 3, 4)) {
-                assertThat(replicaDirectories(nodes, id)).isEqualTo(1);
+                await().atMost(TIMEOUT).until(() -> replicaDirectories(nodes, id) == 1);
             }
         }
     }

@@ -213,7 +213,9 @@ class TopicSettingsTest {
             producer.send(new ProducerRecord<>("events", 0, "k" + i, value));
         }
         producer.flush();
-        assertThat(codecs()).isNotEmpty().containsOnly(CompressionType.ZSTD);
+        // The batches reach the file within a second.
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> !codecs().isEmpty());
+        assertThat(codecs()).containsOnly(CompressionType.ZSTD);
 
         alter("events", AlterConfigOp.OpType.SET, "compression.type", "producer");
         await().atMost(TIMEOUT).untilAsserted(() -> {
