@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SetAsideRestoreTest {
 
     private static final String SEGMENT = "log/00000000000000000000.log";
+    private static final Locale DIGITS = Locale.getDefault(Locale.Category.FORMAT);
 
     @TempDir
     static Path directory;
@@ -54,6 +56,8 @@ class SetAsideRestoreTest {
 
     @BeforeAll
     static void setLogsAside() throws Exception {
+        // As the launcher does for a node: Kafka's SCRAM messages have the locale's digits.
+        Locale.setDefault(Locale.Category.FORMAT, Locale.ENGLISH);
         node = new OneNode(directory, true);
         write();
         node.close();
@@ -122,6 +126,7 @@ class SetAsideRestoreTest {
 
     @AfterAll
     static void stop() {
+        Locale.setDefault(Locale.Category.FORMAT, DIGITS);
         node.close();
     }
 
