@@ -333,9 +333,9 @@ final class SegmentFile {
     }
 
     /**
-     * Writes the buffered bytes, and behind them these at {@code position}. They pass through a buffer outside the heap that is used again; the JDK
-     * would allocate and zero new ones for most writes of several buffers. Small writes of virtual threads do not, since
-     * thousands of replicas may write their small files at the same time.
+     * Writes the buffered bytes, and behind them these at {@code position}. They pass through a buffer outside the heap that is
+     * used again; the JDK would allocate and zero new ones for most writes of several buffers. Small writes of virtual threads do
+     * not, since thousands of replicas may write their small files at the same time.
      */
     void write(ByteBuffer[] bytes, long position) throws IOException {
         pin();

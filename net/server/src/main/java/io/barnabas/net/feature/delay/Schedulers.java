@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a {@link Scheduler} for each schedule topic that this node leads, and a {@link FollowerIndex} for each long one that it follows. Without schedule topics it has no thread and no files. */
+/**
+ * Runs a {@link Scheduler} for each schedule topic that this node leads, and a {@link FollowerIndex} for each long one that it
+ * follows. Without schedule topics it has no thread and no files.
+ */
 public final class Schedulers implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Schedulers.class);

@@ -12,7 +12,7 @@ import java.util.UUID;
 
 /**
  * One leadership of a schedule topic. It also ends when the target gets more partitions, and when one of the two topics becomes a
- * copy.
+ * copy. {@link #ofReplica} also describes a replica that does not lead; see {@link #isLeader}.
  *
  * @param lineage differs between clusters, and after the schedule's log has lost committed records
  */
