@@ -69,7 +69,7 @@ class CrashedNodeInspectionTest {
     @BeforeEach
     void crash() throws Exception {
         hosts = new LocalHosts(directory, 1, FlushMode.SYNC);
-        hosts.journal(new JournalConfig(1 << 20, 1 << 20, 64 << 10, TimeUnit.HOURS.toMillis(1)));
+        hosts.journal(new JournalConfig(1 << 20, 1 << 20, 64 << 10, TimeUnit.HOURS.toMillis(1), 200));
         hosts.stop(NODE);
         hosts.start(NODE);
         partition = hosts.create("t", LogConfig.DEFAULT.with(new LogConfig.Segments(500, 3_600_000, 300)));

@@ -47,7 +47,7 @@ class JournalTest {
     private static final int NODE = 1;
     private static final int BLOCK = 4096;
     private static final JournalConfig NO_CHECKPOINTS =
-            new JournalConfig(1 << 20, 1 << 20, 64 << 10, TimeUnit.HOURS.toMillis(1));
+            new JournalConfig(1 << 20, 1 << 20, 64 << 10, TimeUnit.HOURS.toMillis(1), 200);
     private static final IOException BROKEN = new IOException("Input/output error");
 
     @TempDir
@@ -108,6 +108,31 @@ class JournalTest {
         losePower();
         hosts.start(NODE);
         assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLogWhoseFileWasLeftToTheCheckpointIsReadAndSurvives(boolean crashes) throws Exception {
+        hosts.stop(NODE);
+        hosts.journal(new JournalConfig(1 << 20, 1 << 20, 64 << 10, NO_CHECKPOINTS.checkpointMs(), 0));
+        hosts.start(NODE);
+        UUID fresh = hosts.create("fresh", LogConfig.DEFAULT);
+        append(fresh, "x");
+        append(partition, "d");
+        // The file of this partition is open.
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> segmentBytes(partition) == 4L * Batches.of("a").remaining());
+        assertThat(logOf(fresh).getParent()).doesNotExist();
+        assertThat(Batches.readAll(hosts.leader(fresh))).containsExactly("0=x");
+
+        if (crashes) {
+            losePower(hosts, fresh);
+        } else {
+            hosts.stop(NODE);
+        }
+        hosts.start(NODE);
+
+        assertThat(Batches.readAll(hosts.leader(fresh))).containsExactly("0=x");
     }
 
     @Test
@@ -392,7 +417,7 @@ class JournalTest {
     @Test
     void aCheckpointThatCannotOpenAFileIsRepeatedAndStopsNoReplica() throws Exception {
         hosts.stop(NODE);
-        hosts.journal(new JournalConfig(1 << 20, 1 << 20, 64 << 10, 50));
+        hosts.journal(new JournalConfig(1 << 20, 1 << 20, 64 << 10, 50, 200));
         hosts.start(NODE);
         UUID fresh = hosts.create("fresh", LogConfig.DEFAULT);
         // The first sync of a log opens its directories; an append does not.

@@ -53,7 +53,7 @@ final class LocalHosts implements AutoCloseable {
     private final Map<UUID, PartitionSpec> specs = new ConcurrentHashMap<>();
     private final Map<Integer, ReplicaHost> running = new ConcurrentHashMap<>();
     /** Small and quick, so that all tests have checkpoints. */
-    private volatile JournalConfig journal = new JournalConfig(1 << 20, 128 << 10, 64 << 10, 500);
+    private volatile JournalConfig journal = new JournalConfig(1 << 20, 128 << 10, 64 << 10, 500, 200);
 
     private volatile ScrubConfig scrub = ScrubConfig.OFF;
     private volatile IntFunction<Optional<RemoteStorageConfig>> remote = id -> Optional.empty();

@@ -1,6 +1,7 @@
 package io.barnabas.log.journal;
 
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,12 @@ public interface DiskLog {
      */
     boolean writeSmall(@Nullable Round round, int mostBytes);
 
-    /** Writes the batches of earlier rounds that wait in memory, without a sync. May run beside the other methods. */
-    void writeBuffered();
+    /**
+     * Writes the batches of earlier rounds that wait in memory, without a sync. May run beside the other methods.
+     *
+     * @param mayOpen is asked if the file has to be opened or created; after a refusal, the batches wait for the checkpoint
+     */
+    void writeBuffered(BooleanSupplier mayOpen);
 
     /** Reports that the round of {@link #writeSmall} is durable. */
     void roundEnded();

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -44,6 +45,7 @@ public final class DiskWriter {
     private final LogMetrics metrics;
     private final Runnable afterRound;
     private final DiskDelays delays;
+    private final CheckpointQueue checkpoint;
     private final Queue<DiskLog> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicLong roundTurns = new AtomicLong();
     private final AtomicLong syncTurns = new AtomicLong();
@@ -91,6 +93,8 @@ public final class DiskWriter {
         this.metrics = metrics;
         this.afterRound = afterRound;
         this.delays = new DiskDelays(settings.flushMode());
+        this.checkpoint =
+                new CheckpointQueue(threads.checkpoints(), settings.journal().filesPerStep());
     }
 
     public DiskDelays delays() {
@@ -160,24 +164,29 @@ public final class DiskWriter {
                 : null;
     }
 
-    /** Has a log's {@link DiskLog#writeBuffered} called by the next {@link #writeBuffers}. */
+    /** Has a log's {@link DiskLog#writeBuffered} called by the next {@link #step}. */
     public void hasBuffered(DiskLog log) {
         buffering.add(log);
     }
 
-    /** Begins to write the buffered batches of all logs, unless that is under way. */
-    public void writeBuffers() {
+    /** Goes on with the checkpoint, and begins to write the buffered batches unless that is under way. Called every second. */
+    public void step() {
+        checkpoint.step();
         if (!buffering.isEmpty() && !isWritingBuffers.getAndSet(true)) {
-            threads.checkpoints().execute(() -> {
-                try {
-                    // A busy log comes again at once, and waits for the next call.
-                    for (int left = buffering.size(); left > 0; left--) {
-                        buffering.remove().writeBuffered();
-                    }
-                } finally {
-                    isWritingBuffers.set(false);
-                }
-            });
+            threads.checkpoints().execute(this::writeBuffers);
+        }
+    }
+
+    /** Leaves most closed files to the checkpoint, which then opens each of them once, and need not read it back. */
+    private void writeBuffers() {
+        AtomicInteger openings = new AtomicInteger(settings.journal().filesPerStep());
+        try {
+            // A busy log comes again at once, and waits for the next call.
+            for (int left = buffering.size(); left > 0; left--) {
+                buffering.remove().writeBuffered(() -> openings.getAndDecrement() > 0);
+            }
+        } finally {
+            isWritingBuffers.set(false);
         }
     }
 
@@ -279,7 +288,7 @@ public final class DiskWriter {
     private @Nullable Journal journal() {
         if (journal == null && !suspended) {
             try {
-                journal = Journal.begin(disk, settings.journal(), threads, metrics, emptyRound());
+                journal = Journal.begin(disk, settings.journal(), threads, checkpoint, metrics, emptyRound());
             } catch (IOException e) {
                 suspend(e);
             }

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One journal, from the moment its mark is stored until the mark is removed. It writes rounds, and decides when a checkpoint
- * frees a file. All methods are called on the thread of the rounds.
+ * frees a file. It is called on the thread of the rounds.
  */
 final class Journal {
 
@@ -22,8 +23,12 @@ final class Journal {
 
     private final DiskWriter.Disk disk;
     private final DiskThreads threads;
+    private final CheckpointQueue queue;
     private final LogMetrics metrics;
     private final JournalFiles files;
+    /** The first round that the mark names. Guarded by this object, so that marks are stored in their order. */
+    private long firstRound;
+
     /** The logs that have entries in the active file. */
     private Set<DiskLog> active = new HashSet<>();
     /** The checkpoint that the idle file waits for; null when the file is free. */
@@ -34,13 +39,14 @@ final class Journal {
     /**
      * @param logs the logs that have entries in the idle file
      * @param nextRound the first round in the active file
-     * @param wasFull whether the idle file was filled before its time was up
      */
-    private record Checkpoint(Set<DiskLog> logs, long nextRound, boolean wasFull) {}
+    private record Checkpoint(Set<DiskLog> logs, long nextRound) {}
 
-    private Journal(DiskWriter.Disk disk, DiskThreads threads, LogMetrics metrics, JournalFiles files) {
+    private Journal(
+            DiskWriter.Disk disk, DiskThreads threads, CheckpointQueue queue, LogMetrics metrics, JournalFiles files) {
         this.disk = disk;
         this.threads = threads;
+        this.queue = queue;
         this.metrics = metrics;
         this.files = files;
     }
@@ -51,12 +57,18 @@ final class Journal {
      * @param empty a round without entries
      */
     static Journal begin(
-            DiskWriter.Disk disk, JournalConfig config, DiskThreads threads, LogMetrics metrics, Round empty)
+            DiskWriter.Disk disk,
+            JournalConfig config,
+            DiskThreads threads,
+            CheckpointQueue queue,
+            LogMetrics metrics,
+            Round empty)
             throws IOException {
         JournalFiles files = JournalFiles.begin(disk.files(), disk.journal(), config);
         try {
-            disk.marks().store(files.mark(files.append(empty)).encode()).join();
-            return new Journal(disk, threads, metrics, files);
+            Journal journal = new Journal(disk, threads, queue, metrics, files);
+            journal.storeMark(files.append(empty)).join();
+            return journal;
         } catch (IOException | CompletionException e) {
             files.close();
             throw new IOException(e.getMessage(), e);
@@ -71,14 +83,28 @@ final class Journal {
      * @throws IOException when the disk failed; then no more rounds may be written
      */
     boolean append(Round round, List<DiskLog> logs) throws IOException {
-        if (files.fits(round)) {
+        boolean fits = files.fits(round) || grow();
+        if (fits) {
             write(round);
         } else if (due == null) {
-            switchFiles(round, true);
+            switchFiles(round);
         } else {
+            queue.hurry();
             return false;
         }
+        if (!fits || files.isHalfUsed()) {
+            queue.hurry();
+        }
         active.addAll(logs);
+        return true;
+    }
+
+    private boolean grow() throws IOException {
+        if (!files.grow(disk.usableBytes().getAsLong())) {
+            return false;
+        }
+        // A recovery reads the files to their ends, and needs the sizes only to notice that one was cut.
+        CompletableFuture<Void> unused = storeMark(0);
         return true;
     }
 
@@ -91,9 +117,9 @@ final class Journal {
     }
 
     /** Writes a round as the first of the other file, and begins the checkpoint of the file that was active. */
-    private void switchFiles(Round first, boolean isFull) throws IOException {
+    private void switchFiles(Round first) throws IOException {
         files.switchFiles();
-        Checkpoint next = new Checkpoint(active, write(first), isFull);
+        Checkpoint next = new Checkpoint(active, write(first));
         active = new HashSet<>();
         due = next;
         run(next);
@@ -106,7 +132,7 @@ final class Journal {
      */
     void checkpoint(Round empty) throws IOException {
         if (due == null && !active.isEmpty()) {
-            switchFiles(empty, false);
+            switchFiles(empty);
         } else if (due != null && running.isDone()) {
             run(due);
         }
@@ -114,8 +140,8 @@ final class Journal {
 
     private void run(Checkpoint checkpoint) {
         long begunNs = System.nanoTime();
-        running = sync(checkpoint.logs())
-                .thenComposeAsync(synced -> storeMark(checkpoint), threads.checkpoints())
+        running = sync(checkpoint.logs(), queue)
+                .thenComposeAsync(synced -> storeMark(checkpoint.nextRound()), threads.checkpoints())
                 .handleAsync(
                         (stored, error) -> {
                             if (error == null) {
@@ -130,9 +156,10 @@ final class Journal {
                             return null;
                         },
                         threads.rounds());
+        queue.step();
     }
 
-    private CompletableFuture<Void> sync(Set<DiskLog> logs) {
+    private static CompletableFuture<Void> sync(Set<DiskLog> logs, Executor on) {
         return CompletableFuture.allOf(logs.stream()
                 .map(log -> CompletableFuture.runAsync(
                         () -> {
@@ -142,20 +169,14 @@ final class Journal {
                                 throw new UncheckedIOException(e.getMessage(), e);
                             }
                         },
-                        threads.checkpoints()))
+                        on))
                 .toArray(CompletableFuture[]::new));
     }
 
-    /** Called on a checkpoint thread. The files are not switched before the checkpoint has ended. */
-    private CompletableFuture<Void> storeMark(Checkpoint checkpoint) {
-        if (checkpoint.wasFull()) {
-            try {
-                files.growIdle(disk.usableBytes().getAsLong());
-            } catch (IOException e) {
-                LOG.warn("the journal in {} cannot grow: {}", disk.journal(), e.getMessage());
-            }
-        }
-        return disk.marks().store(files.mark(checkpoint.nextRound()).encode());
+    /** Stores the sizes of the files, and that the rounds before a number are not needed. Also called on checkpoint threads. */
+    private synchronized CompletableFuture<Void> storeMark(long neededRound) {
+        firstRound = Math.max(firstRound, neededRound);
+        return disk.marks().store(files.mark(firstRound).encode());
     }
 
     /**
@@ -163,13 +184,15 @@ final class Journal {
      * failed, it may be called again.
      */
     CompletableFuture<Void> end() {
+        queue.hurry();
         return running.thenComposeAsync(
                 idle -> {
                     if (due != null) {
                         active.addAll(due.logs());
                     }
                     closeFiles();
-                    return sync(active).thenCompose(synced -> disk.marks().store(null));
+                    return sync(active, threads.checkpoints())
+                            .thenCompose(synced -> disk.marks().store(null));
                 },
                 threads.rounds());
     }

@@ -8,16 +8,22 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * The two files of a journal, which take turns: rounds are written into the active one while the other is checkpointed. Both
  * are filled with zeros beforehand and then overwritten, so a round needs no space on the disk and its fsync writes no metadata.
  *
- * <p>One thread writes rounds; another may {@link #growIdle grow} the idle file meanwhile.
+ * <p>One thread writes rounds; another may ask for the {@link #mark} meanwhile.
  */
 final class JournalFiles implements Closeable {
 
-    private static final int GROWTH = 8;
+    /** A file grows by the size of so many full rounds, so that the round which waits for it is not delayed for long. */
+    private static final int GROWTH_ROUNDS = 2;
+
+    /** A file grows only while the disk has room for this many times its size. */
+    private static final int ROOM_FOR_GROWTH = 8;
+
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect((256 << 10) + Round.BLOCK)
             .alignedSlice(Round.BLOCK)
             .slice(0, 256 << 10);
@@ -25,7 +31,7 @@ final class JournalFiles implements Closeable {
     private final long id = ThreadLocalRandom.current().nextLong();
     private final JournalConfig config;
     private final FileChannel[] channels;
-    private final long[] sizes = new long[2];
+    private final AtomicLongArray sizes = new AtomicLongArray(2);
     private int active;
     private long position;
     private long nextRound;
@@ -64,23 +70,28 @@ final class JournalFiles implements Closeable {
     }
 
     private void prepare(int file) throws IOException {
-        sizes[file] = Math.min(channels[file].size() / Round.BLOCK * Round.BLOCK, config.fileBytes());
-        channels[file].truncate(sizes[file]);
-        fill(file, Math.max(sizes[file], config.roundBytes()));
+        long size = Math.min(channels[file].size() / Round.BLOCK * Round.BLOCK, config.fileBytes());
+        channels[file].truncate(size);
+        fill(file, size, Math.max(size, config.roundBytes()));
     }
 
-    private void fill(int file, long size) throws IOException {
-        FileChannel channel = channels[file].position(sizes[file]);
-        for (long at = sizes[file]; at < size; ) {
+    private void fill(int file, long from, long size) throws IOException {
+        FileChannel channel = channels[file].position(from);
+        for (long at = from; at < size; ) {
             at += channel.write(ZEROS.slice(0, (int) Math.min(ZEROS.capacity(), size - at)));
         }
         channel.force(true);
-        sizes[file] = size;
+        sizes.set(file, size);
     }
 
     /** Whether the active file has room for a round. */
     boolean fits(Round round) {
-        return position + round.size() <= sizes[active];
+        return position + round.size() <= sizes.get(active);
+    }
+
+    /** Whether the rounds in the active file take more than half of the size to which it may grow. */
+    boolean isHalfUsed() {
+        return position > config.fileBytes() / 2;
     }
 
     /** Makes the idle file the active one; its rounds must not be needed any more. */
@@ -105,27 +116,25 @@ final class JournalFiles implements Closeable {
     }
 
     /**
-     * Enlarges the idle file, as far as the configuration allows. A journal begins small, so that a node with little to write
-     * starts quickly and takes little space.
+     * Enlarges the active file so that any round fits, if the configuration and the free space allow that. A journal begins
+     * small, so that a node with little to write starts quickly and takes little space.
      *
      * @param usableBytes the free space of the disk, most of which is left to the segments
      */
-    void growIdle(long usableBytes) throws IOException {
-        int idle = 1 - active;
-        long size = Math.min(GROWTH * Math.max(sizes[0], sizes[1]), config.fileBytes());
-        if (size > sizes[idle] && size < usableBytes / GROWTH) {
-            try {
-                fill(idle, size);
-            } catch (IOException e) {
-                channels[idle].truncate(sizes[idle]);
-                throw e;
-            }
+    boolean grow(long usableBytes) throws IOException {
+        long before = sizes.get(active);
+        long size = Math.min(before + (long) GROWTH_ROUNDS * config.roundBytes(), config.fileBytes());
+        if (size < position + config.roundBytes() || size > usableBytes / ROOM_FOR_GROWTH) {
+            return false;
         }
+        fill(active, before, size);
+        channels[active].position(position);
+        return true;
     }
 
     /** Returns the mark by which the rounds from {@code firstRound} on are needed. */
     JournalMark mark(long firstRound) {
-        return new JournalMark(id, firstRound, sizes[0], sizes[1], false);
+        return new JournalMark(id, firstRound, sizes.get(0), sizes.get(1), false);
     }
 
     @Override

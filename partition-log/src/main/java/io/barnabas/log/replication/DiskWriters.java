@@ -35,10 +35,10 @@ final class DiskWriters implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWriters.class);
     private static final long CLOSE_TIMEOUT_MS = 10_000;
 
-    /** The longest time for which batches of a quiet log stay out of its segment file. */
-    private static final Duration BUFFER_TIME = Duration.ofSeconds(1);
+    /** The time between two calls of {@link DiskWriter#step}. */
+    private static final Duration STEP_TIME = Duration.ofSeconds(1);
 
-    /** The part of the heap for those batches. */
+    /** The part of the heap for batches that wait for their segments. */
     private static final int HEAP_SHARE = 32;
 
     private final MemoryShare buffers = new MemoryShare(
@@ -119,8 +119,8 @@ final class DiskWriters implements AutoCloseable {
                 .start(
                         new Task(
                                         "writing buffered batches",
-                                        BUFFER_TIME,
-                                        () -> writers.values().forEach(DiskWriter::writeBuffers))
+                                        STEP_TIME,
+                                        () -> writers.values().forEach(DiskWriter::step))
                                 .delayed(),
                         timer);
     }

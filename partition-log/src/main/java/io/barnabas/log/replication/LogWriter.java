@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -119,10 +120,10 @@ final class LogWriter implements DiskLog {
     }
 
     @Override
-    public void writeBuffered() {
+    public void writeBuffered(BooleanSupplier mayOpen) {
         isBufferDue = false;
         try {
-            if (isUsable()) {
+            if (isUsable() && (!segments.buffersForClosedFile() || mayOpen.getAsBoolean())) {
                 segments.writeBuffered();
             }
         } catch (IOException | RuntimeException e) {

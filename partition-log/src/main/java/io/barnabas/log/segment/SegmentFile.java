@@ -83,6 +83,10 @@ final class SegmentFile {
         return path;
     }
 
+    boolean isOpen() {
+        return channel != null;
+    }
+
     /** Whether the file was ever created. */
     boolean isCreated() {
         return created;

@@ -138,6 +138,12 @@ public final class SegmentLog implements Compactable, Closeable {
         return segments.all().getLast().file().buffered();
     }
 
+    /** Whether {@link #writeBuffered} would have to open or create a file. */
+    public boolean buffersForClosedFile() {
+        SegmentFile newest = segments.all().getLast().file();
+        return newest.writtenEnd() != WriteBuffer.EMPTY && !newest.isOpen();
+    }
+
     /** Writes the batches that wait in memory, without a sync. May run beside all other calls, and be repeated after a failure. */
     public void writeBuffered() throws IOException {
         // A segment is written completely before the next one begins.

@@ -17,6 +17,10 @@ final class WriteBuffer {
     static final int MAX_BYTES = 64 << 10;
 
     private static final int GROWTH = 4;
+
+    /** A smaller buffer gets no room to spare, since each of very many quiet logs may have one. */
+    private static final int SMALL_BYTES = 1 << 10;
+
     private static final byte[] NO_BYTES = {};
 
     private byte[] bytes = NO_BYTES;
@@ -56,7 +60,7 @@ final class WriteBuffer {
     }
 
     private boolean grow(int needed, MemoryShare share) {
-        int capacity = Math.clamp((long) GROWTH * bytes.length, needed, MAX_BYTES);
+        int capacity = needed < SMALL_BYTES ? needed : Math.clamp((long) GROWTH * bytes.length, needed, MAX_BYTES);
         if (!share.tryTake(capacity - bytes.length)) {
             return false;
         }

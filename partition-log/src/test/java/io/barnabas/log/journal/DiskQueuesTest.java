@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class DiskQueuesTest {
         }
 
         @Override
-        public void writeBuffered() {}
+        public void writeBuffered(BooleanSupplier mayOpen) {}
 
         @Override
         public void waitsIn(LongSupplier queueTurns) {

@@ -73,7 +73,7 @@ final class JournalSimulation {
 
     private static final Path JOURNAL = Path.of("/disk/journal");
     private static final int SMALL = 700;
-    private static final JournalConfig CONFIG = new JournalConfig(16 << 10, 8 << 10, SMALL, 1);
+    private static final JournalConfig CONFIG = new JournalConfig(16 << 10, 8 << 10, SMALL, 1, 1);
     private static final SegmentLogConfig SEGMENTS =
             new SegmentLogConfig(1_500, 3_600_000, 300, DecompressionBudget.alone());
     /** Enough for some of the logs, so that batches are written both at once and later. */
@@ -156,8 +156,8 @@ final class JournalSimulation {
                 logs.get(random.nextInt(logs.size())).change();
             } else if (choice < 27) {
                 writer.tick();
-            } else if (choice < 29) {
-                writer.writeBuffers();
+            } else if (choice < 32) {
+                writer.step();
             } else {
                 runOne(choice < 60 ? rounds : choice < 80 ? syncs : checkpoints);
             }
@@ -277,6 +277,7 @@ final class JournalSimulation {
         refusesSegments = false;
         for (int i = 0; i < 100; i++) {
             writer.tick();
+            writer.step();
             List.of(rounds, checkpoints).forEach(this::runOne);
         }
         assertThat(metrics.checkpoint.snapshot().count()).isZero();
@@ -288,6 +289,7 @@ final class JournalSimulation {
         log.check();
         for (int i = 0; i < 100; i++) {
             writer.tick();
+            writer.step();
             List.of(rounds, checkpoints).forEach(this::runOne);
         }
         assertThat(metrics.checkpoint.snapshot().count()).isPositive();
