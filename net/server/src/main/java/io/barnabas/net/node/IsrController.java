@@ -14,6 +14,7 @@ import io.barnabas.net.broker.network.rules.NetworkState;
 import io.barnabas.net.broker.network.rules.RouteTable;
 import io.barnabas.net.node.rules.IsrChange;
 import io.barnabas.net.node.rules.IsrSchedule;
+import io.barnabas.net.node.rules.LeaderReturns;
 import io.barnabas.net.node.rules.PreferredLeaderRule;
 import io.barnabas.net.node.settings.NodeConfig.LeaderBalance;
 import io.barnabas.tasks.Task;
@@ -55,7 +56,7 @@ final class IsrController {
     private final int nodeId;
     private final MetadataQuorum quorum;
     private final PartitionHost host;
-    private final LeaderBalance balance;
+    private final Optional<LeaderReturns> returns;
     private final Supplier<NetworkState> network;
     private final LongSupplier clockNs;
     private final IsrSchedule schedule;
@@ -70,7 +71,7 @@ final class IsrController {
     private final Set<UUID> toBalance = new HashSet<>();
 
     private Map<UUID, Move> seenMoves = Map.of();
-    private long balancedNs;
+
     private volatile boolean proposing;
 
     /** @param lagTime {@code replica.lag.time.max.ms} */
@@ -86,10 +87,13 @@ final class IsrController {
         this.nodeId = nodeId;
         this.quorum = quorum;
         this.host = host;
-        this.balance = balance;
+
         this.clockNs = clockNs;
-        this.balancedNs = clockNs.getAsLong();
-        this.schedule = new IsrSchedule(nodeId, lagTime.toNanos(), balancedNs);
+        long nowNs = clockNs.getAsLong();
+        this.returns = balance.enabled()
+                ? Optional.of(new LeaderReturns(nodeId, balance.interval(), nowNs))
+                : Optional.empty();
+        this.schedule = new IsrSchedule(nodeId, lagTime.toNanos(), nowNs);
     }
 
     Task task() {
@@ -123,13 +127,9 @@ final class IsrController {
     }
 
     private void balanceIfDue(MetadataImage image, long now) {
-        if (balance.enabled() && now - balancedNs >= balance.interval().toNanos()) {
-            balancedNs = now;
-            List<UUID> misplaced = image.partitionIds(partition ->
-                    partition.leader() == nodeId && partition.wanted().getFirst() != nodeId);
-            toBalance.addAll(misplaced);
-            waitingTransfers.addAll(misplaced);
-        }
+        List<UUID> misplaced = returns.map(rule -> rule.due(image, now)).orElse(List.of());
+        toBalance.addAll(misplaced);
+        waitingTransfers.addAll(misplaced);
     }
 
     /** Adds the partitions whose leader the balancer wants changed, which need not have changed in the metadata. */

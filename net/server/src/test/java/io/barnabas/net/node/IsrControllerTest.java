@@ -205,7 +205,7 @@ class IsrControllerTest {
     void leadershipReturnsToPreferredReplicasALimitedNumberAtATime() {
         int partitions = IsrController.MOST_TRANSFERS_AT_ONCE + 10;
         lead(partitions, 2, 1, 3);
-        run(BALANCE_EVERY.plusSeconds(2));
+        run(BALANCE_EVERY.plusSeconds(6));
         await().atMost(TIMEOUT).until(() -> host.transfers.size() == IsrController.MOST_TRANSFERS_AT_ONCE);
         assertThat(host.lookups).hasValue(IsrController.MOST_TRANSFERS_AT_ONCE);
 

@@ -239,8 +239,9 @@ public final class NodeKeys {
             Maximum size of the journal of each log directory. A journal starts at 2 MiB, even if this value is
             smaller. One fsync of the journal makes the small batches of all partitions durable. A larger journal
             needs fewer checkpoints, but takes longer to replay after a crash. With 0, no journal is written and each
-            partition syncs its own segment; once the node has started with 0 and all its replicas work, you can delete the journal directory. If it is
-            not set, a node raises it to 128 MiB for each lane, up to a quarter of the heap and at most 1 GiB.""");
+            partition syncs its own segment; once the node has started with 0 and all its replicas work, you can
+            delete the journal directory. If it is not set, a node raises it to 128 MiB for each lane, up to a quarter
+            of the heap and at most 1 GiB.""");
     public static final Setting<Boolean> LOG_FOLLOWER_EVICT =
             STORAGE.add("log.follower.cache.evict", bool(), true, """
             Whether followers evict synced records from the page cache, which leaves more of the cache to leaders.
@@ -329,7 +330,8 @@ public final class NodeKeys {
             Whether leadership returns to the preferred replicas automatically.""");
     public static final Setting<Long> LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS =
             REPLICATION.add("leader.imbalance.check.interval.seconds", longInteger(1, Integer.MAX_VALUE), 300, """
-            Interval at which a node checks whether it leads partitions for which it is not the preferred replica.""");
+            Interval at which a node checks whether it leads partitions for which it is not the preferred replica. \
+            It returns them over a tenth of this time, at most 30 s, and not to a node that has run for less than that.""");
 
     private static final List<SettingTable> TABLES = List.of(
             NODE,
