@@ -37,6 +37,6 @@ public enum StateLimit {
 
     /** What an operator can do to make room. */
     public String advice() {
-        return remedy + ", or raise -Xmx in conf/jvm.options on all nodes";
+        return remedy + ", or raise -Xmx in conf/jvm.options on all nodes that have the smallest heap";
     }
 }

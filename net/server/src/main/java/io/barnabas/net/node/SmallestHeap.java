@@ -79,9 +79,9 @@ final class SmallestHeap {
             applied = bytes;
             budget.limitTo(bytes);
             LOG.info(
-                    "the limits on stored entries follow the smallest heap: {} MB on node {}",
-                    bytes >> 20,
-                    smaller.map(Map.Entry::getKey).orElse(broker.nodeId()));
+                    "the limits on stored entries follow the smallest heap, on node {}; {} MB of it count for them",
+                    smaller.map(Map.Entry::getKey).orElse(broker.nodeId()),
+                    bytes >> 20);
         }
     }
 }
