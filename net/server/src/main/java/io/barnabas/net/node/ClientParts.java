@@ -24,7 +24,6 @@ import io.barnabas.net.broker.transaction.LedPartitions;
 import io.barnabas.net.broker.transaction.MarkerWriter;
 import io.barnabas.net.common.config.GroupConfigs;
 import io.barnabas.net.common.config.LostTopic;
-import io.barnabas.net.common.config.NodeKeys;
 import io.barnabas.net.common.security.access.AccessControl;
 import io.barnabas.net.common.security.login.Mechanisms;
 import io.barnabas.net.common.security.quota.ClientQuotas;
@@ -32,6 +31,7 @@ import io.barnabas.net.node.data.FileNeeds;
 import io.barnabas.net.node.settings.GroupSettingsReader;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.ProtectedListener;
+import io.barnabas.net.node.settings.SizedSettings;
 import io.barnabas.net.raft.ReplicaLinks;
 import io.barnabas.net.tls.Certificates;
 import io.barnabas.tasks.Task;
@@ -193,7 +193,7 @@ final class ClientParts {
                 () -> context.configAt(broker.quorum().image()).maxConnections(),
                 files.forClients());
         KafkaEventLoops loops = new KafkaEventLoops(links.eventLoops().stream()
-                .limit(NodeKeys.NUM_NETWORK_THREADS.in(config.broker().explicit()))
+                .limit(SizedSettings.of(config).clientLanes())
                 .toList());
         stopSteps.add("the event loops", loops::close);
         AccessControl access = services.options().access();

@@ -26,6 +26,7 @@ import io.barnabas.net.node.recovery.AbsentNodes;
 import io.barnabas.net.node.recovery.NodeRecovery;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.RaftSettings;
+import io.barnabas.net.node.settings.SizedSettings;
 import io.barnabas.net.raft.RaftTransport;
 import io.barnabas.net.raft.RegisteredPeers;
 import io.barnabas.net.raft.ReplicaLinks;
@@ -144,7 +145,7 @@ final class ClusterParts {
                 partition -> renew(quorum, partition),
                 TopicConfigs.resolve(Map.of(), config.broker().explicit()),
                 config.log().flush(),
-                JournalConfig.of(NodeKeys.LOG_JOURNAL_BYTES.in(config.broker().explicit())),
+                JournalConfig.of(SizedSettings.of(config).journalBytes()),
                 context.configAt(quorum.image()).host(context.storage(), new QuorumLogStarts(quorum)),
                 config.log().retentionCheck().toMillis(),
                 config.log().scrub(),

@@ -1,12 +1,10 @@
 package io.barnabas.net.node;
 
-import io.barnabas.log.MachineSize;
 import io.barnabas.metadata.rules.image.MetadataImage;
 import io.barnabas.net.broker.clock.ClusterClock;
 import io.barnabas.net.broker.objectstore.ClusterStorage;
 import io.barnabas.net.node.settings.NodeConfig;
 import io.barnabas.net.node.settings.NodeMemory;
-import io.barnabas.net.node.settings.SizedSettings;
 import io.barnabas.tasks.Task;
 import io.barnabas.tasks.TaskRunner;
 import io.netty.util.internal.PlatformDependent;
@@ -30,7 +28,7 @@ record NodeContext(
 
     static NodeContext of(NodeConfig config, StopSteps stopSteps) {
         return new NodeContext(
-                SizedSettings.of(config, MachineSize.HERE),
+                config,
                 UUID.randomUUID(),
                 NodeMemory.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory(), config),
                 new ClusterStorage(),

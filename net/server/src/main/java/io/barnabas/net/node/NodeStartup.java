@@ -1,6 +1,5 @@
 package io.barnabas.net.node;
 
-import io.barnabas.log.MachineSize;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.metadata.MetadataQuorum;
 import io.barnabas.metadata.StateBudget;
@@ -86,7 +85,7 @@ final class NodeStartup {
     void run() throws IOException, DataDirectoryException, NodeStartException, InterruptedException {
         long begun = System.nanoTime();
         LOG.info("{}", context.memory());
-        LOG.info("{}", SizedSettings.describe(config, MachineSize.HERE));
+        LOG.info("{}", SizedSettings.of(config).describe());
         HiddenListener.validationError(config.raft()).ifPresent(LOG::warn);
 
         DataDirectories directories = DataDirectories.open(config);

@@ -241,7 +241,7 @@ public final class NodeKeys {
             needs fewer checkpoints, but takes longer to replay after a crash. With 0, no journal is written and each
             partition syncs its own segment; once the node has started with 0 and all its replicas work, you can
             delete the journal directory. If it is not set, a node raises it to 128 MiB for each lane, up to a quarter
-            of the heap and at most 1 GiB.""");
+            of the heap and at most 1 GiB. A larger journal shrinks with the first small write after a restart.""");
     public static final Setting<Boolean> LOG_FOLLOWER_EVICT =
             STORAGE.add("log.follower.cache.evict", bool(), true, """
             Whether followers evict synced records from the page cache, which leaves more of the cache to leaders.
@@ -277,8 +277,8 @@ public final class NodeKeys {
     public static final Setting<Long> LOG_CLEANER_DEDUPE_BUFFER_SIZE =
             STORAGE.add("log.cleaner.dedupe.buffer.size", longInteger(1 << 20), 128 << 20, """
             Off-heap memory, in bytes, for the keys of each log that is being compacted. Each key takes 24 bytes. If
-            the keys do not fit, compaction takes several passes. A large machine compacts up to four logs at a
-            time.""");
+            the keys do not fit, compaction takes several passes. A node compacts one log at a time for every four
+            processors and each GiB of heap, and at most four.""");
     public static final Setting<Double> LOG_CLEANER_IO_MAX_BYTES_PER_SECOND = STORAGE.add(
             "log.cleaner.io.max.bytes.per.second",
             decimal("a number above 0", value -> value > 0),

@@ -210,35 +210,6 @@ public record NodeConfig(
         return new NodeConfigReader("node settings", directory, properties).read(LOG::warn);
     }
 
-    /** Returns this with more explicit settings, which must be among those that are read where they are used. */
-    NodeConfig withExplicit(Map<String, String> settings) {
-        BrokerSettings changed = new BrokerSettings(
-                broker.autoCreateTopics(),
-                broker.numPartitions(),
-                broker.maxRequestBytes(),
-                broker.maxFetchBytes(),
-                broker.fetchSessionSlots(),
-                Map.copyOf(settings));
-        return new NodeConfig(
-                nodeId,
-                rack,
-                logDirs,
-                metadataDir,
-                listeners,
-                advertised,
-                raft,
-                changed,
-                sockets,
-                clients,
-                http,
-                log,
-                groups,
-                transactions,
-                heartbeatInterval,
-                sessionTimeout,
-                leaderBalance);
-    }
-
     /** Every directory that the node uses: the one of the metadata first, then the other log directories. */
     public List<Path> dataDirectories() {
         return Stream.concat(Stream.of(metadataDir), logDirs.stream())

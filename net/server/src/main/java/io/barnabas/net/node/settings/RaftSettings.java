@@ -1,6 +1,5 @@
 package io.barnabas.net.node.settings;
 
-import io.barnabas.log.MachineSize;
 import io.barnabas.net.common.config.TopicConfigs;
 import io.barnabas.net.frame.FrameMemory;
 import io.barnabas.net.node.settings.NodeConfig.ElectionTimeout;
@@ -102,7 +101,7 @@ public final class RaftSettings {
                 PARTITION_WINDOW,
                 memory,
                 largestPartitionFrame(config),
-                SizedSettings.lanes(config.broker().explicit(), MachineSize.HERE),
+                SizedSettings.of(config).lanes(),
                 config.raft().tls());
     }
 
