@@ -48,6 +48,9 @@ public final class ReplicaMoves implements AutoCloseable {
     /** Stops and starts replicas. */
     public interface Replicas {
 
+        /** Writes a running replica's buffered batches. After a failure it goes on running. */
+        void writeBuffered(UUID partitionId) throws IOException;
+
         /** Stops a replica, after a transfer of its leadership; completes when none of its files is open. */
         CompletableFuture<Void> stop(UUID partitionId);
 
@@ -120,6 +123,8 @@ public final class ReplicaMoves implements AutoCloseable {
     }
 
     private void move(UUID partitionId, LogDirectory source, Move move) throws IOException {
+        // A replica that is stopped with batches which its disk has no room for cannot start again there.
+        replicas.writeBuffered(partitionId);
         ReplicaCopy copy = move.copy();
         try {
             copy.clear();

@@ -18,6 +18,7 @@ import io.barnabas.log.directory.SetAsideStore;
 import io.barnabas.log.metrics.LogMetrics;
 import io.barnabas.log.replication.rules.ReplicaId;
 import io.barnabas.log.rules.ReplicationThrottle;
+import io.barnabas.log.segment.SegmentLog;
 import io.barnabas.log.tier.RemoteLog;
 import io.barnabas.log.tier.TieredStorage;
 import io.barnabas.log.upkeep.ReplicaChores;
@@ -396,6 +397,14 @@ public final class ReplicaHost implements PartitionHost {
      * started meanwhile.
      */
     private final class ForMoves implements ReplicaMoves.Replicas {
+
+        @Override
+        public void writeBuffered(UUID id) throws IOException {
+            Optional<SegmentLog> log = Optional.ofNullable(replicas.get(id)).flatMap(LocalReplica::segments);
+            if (log.isPresent()) {
+                log.get().writeBuffered();
+            }
+        }
 
         @Override
         public CompletableFuture<Void> stop(UUID id) {
