@@ -60,9 +60,10 @@ public record ReplicaPaths(
             return List.of(ofSegments(Objects.requireNonNull(path.getParent()), Optional.of(path)));
         }
         if (!Files.exists(path) && isReplicaDirectory(path)) {
-            throw new IOException("the directory " + given
-                    + " does not exist. A replica has no directory before its first write, and after a crash"
-                    + " its records may exist only in the journal: specify the log directory instead");
+            throw new IOException(
+                    "the directory " + given
+                            + " does not exist. A replica gets its directory after its first write, on a busy node up to minutes"
+                            + " later. After a crash its records may exist only in the journal: specify the log directory instead");
         }
         if (!Files.exists(path)) {
             throw new NoSuchFileException(given.toString());
