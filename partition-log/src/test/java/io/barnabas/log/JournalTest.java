@@ -1,6 +1,7 @@
 package io.barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.PartitionReplica.Acks;
@@ -11,6 +12,9 @@ import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.replication.ReplicaRetirement;
 import io.barnabas.log.rules.LogConfig;
 import io.barnabas.log.segment.DiskFaults;
+import io.barnabas.log.segment.ForwardingFiles;
+import io.barnabas.log.segment.Inodes;
+import io.barnabas.log.segment.SegmentFiles;
 import io.barnabas.log.upkeep.KeptReplica;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -133,6 +137,55 @@ class JournalTest {
         hosts.start(NODE);
 
         assertThat(Batches.readAll(hosts.leader(fresh))).containsExactly("0=x");
+    }
+
+    @Test
+    void newLogsAreRefusedBeforeTheirFilesUseTheReserveOfInodes(@TempDir Path other) throws Exception {
+        DiskFaults slow = new DiskFaults();
+        SegmentFiles scarce = new ForwardingFiles(slow) {
+            @Override
+            public Inodes inodes(Path of) {
+                return new Inodes(100_000, 1_010);
+            }
+        };
+        try (LocalHosts one = new LocalHosts(other, 1, FlushMode.SYNC, id -> scarce)) {
+            List<PartitionReplica> leaders = new ArrayList<>();
+            for (int i = 0; i < 20; i++) {
+                leaders.add(one.leader(one.create("t" + i, LogConfig.DEFAULT)));
+            }
+            slow.holdSyncs();
+            try {
+                List<CompletableFuture<AppendOutcome>> appends = leaders.stream()
+                        .map(leader -> leader.append(Batches.of("x"), Acks.MAJORITY))
+                        .toList();
+
+                assertThat(appends.getLast().get(3, TimeUnit.MINUTES)).isInstanceOf(AppendOutcome.Refused.class);
+            } finally {
+                slow.releaseSyncs();
+            }
+        }
+    }
+
+    @Test
+    void aMoveLeavesAReplicaRunningWhoseBufferCannotBeWritten(@TempDir Path other) throws Exception {
+        DiskFaults full = new DiskFaults();
+        try (LocalHosts two = new LocalHosts(other, 1, FlushMode.SYNC, 2, id -> full)) {
+            two.journal(new JournalConfig(1 << 20, 1 << 20, 64 << 10, NO_CHECKPOINTS.checkpointMs(), 0));
+            two.stop(NODE);
+            PartitionHost host = two.start(NODE);
+            UUID id = two.create("t", LogConfig.DEFAULT);
+            two.leader(id).append(Batches.of("x"), Acks.MAJORITY).get();
+            Path target = two.disk(NODE, host.directoryOf(id).orElseThrow().equals(two.disk(NODE, 0)) ? 1 : 0);
+            full.failWrites(new IOException("No space left on device"));
+
+            assertThatThrownBy(host.place(id, target)::get).hasMessageContaining("No space left");
+            assertThat(host.replica(id).orElseThrow().status().failure()).isEmpty();
+            assertThat(Batches.readAll(two.leader(id))).containsExactly("0=x");
+
+            full.failWrites(null);
+            host.place(id, target).get();
+            assertThat(Batches.readAll(two.leader(id))).containsExactly("0=x");
+        }
     }
 
     @Test

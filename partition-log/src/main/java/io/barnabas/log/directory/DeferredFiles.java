@@ -63,11 +63,24 @@ final class DeferredFiles implements SegmentFiles {
         }
         beneath.createDirectory(root.resolve(LogDirectory.LOG_NAME));
         creation = home.replicaCreated();
+        home.releaseFilesOf(partitionId);
     }
 
     @Override
     public boolean createsOnFirstWrite() {
         return true;
+    }
+
+    @Override
+    public void expectFirstWrite() {
+        // Without the lock, which is held while the disk works. A creation that ends meanwhile must still release the
+        // files.
+        if (!exists()) {
+            home.reserveFilesOf(partitionId);
+            if (exists()) {
+                home.releaseFilesOf(partitionId);
+            }
+        }
     }
 
     @Override

@@ -37,9 +37,13 @@ public final class FileRoom {
         hasFailed.set(true);
     }
 
+    Inodes inodes() {
+        return files.inodes(directory);
+    }
+
     /** Returns the stage that these shortages impose. For one thread. */
     SpaceStage measure() {
-        Inodes inodes = files.inodes(directory);
+        Inodes inodes = inodes();
         if (hasFailed.getAndSet(false) && lacksRoomFor(TEST_BYTES)) {
             hasFailed.set(true);
             stage = SpaceStage.EXHAUSTED;

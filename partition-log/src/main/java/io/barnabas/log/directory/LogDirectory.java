@@ -14,8 +14,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
@@ -55,6 +57,7 @@ public final class LogDirectory {
     private final AtomicLong probesWanted = new AtomicLong();
     private long probesPassed;
     private final AtomicLong named = new AtomicLong();
+    private final Set<UUID> awaitingFiles = ConcurrentHashMap.newKeySet();
     private final Object syncing = new Object();
     private long synced;
 
@@ -298,6 +301,22 @@ public final class LogDirectory {
     /** The free space of the volume, as {@link Volumes} have last measured it. Never blocks. */
     public VolumeSpace space() {
         return space;
+    }
+
+    /** Counts the first files of a replica as used from now on, although they may be created minutes later. */
+    void reserveFilesOf(UUID partitionId) {
+        if (awaitingFiles.add(partitionId)) {
+            space.takeNewReplicas(1);
+        }
+    }
+
+    /** Notes that a replica has its first files, or will never get them. */
+    public void releaseFilesOf(UUID partitionId) {
+        awaitingFiles.remove(partitionId);
+    }
+
+    int replicasAwaitingFiles() {
+        return awaitingFiles.size();
     }
 
     void space(VolumeSpace measured) {

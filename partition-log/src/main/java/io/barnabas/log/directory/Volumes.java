@@ -83,7 +83,10 @@ public final class Volumes {
                 : Collections.max(sharing.stream()
                         .map(directory -> directory.room().measure())
                         .toList());
-        VolumeSpace space = new VolumeSpace(limits, before, free, ofFiles, usage.largest());
+        VolumeSpace space = new VolumeSpace(
+                limits, before, free, ofFiles, sharing.getFirst().room().inodes(), usage.largest());
+        space.takeNewReplicas(
+                sharing.stream().mapToLong(LogDirectory::replicasAwaitingFiles).sum());
         SpaceStage stage = space.stage();
         for (LogDirectory directory : sharing) {
             directory.space(space);

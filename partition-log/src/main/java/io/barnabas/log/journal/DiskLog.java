@@ -33,8 +33,9 @@ public interface DiskLog {
      * Writes the batches of earlier rounds that wait in memory, without a sync. May run beside the other methods.
      *
      * @param mayOpen is asked if the file has to be opened or created; after a refusal, the batches wait for the checkpoint
+     * @return false after such a refusal
      */
-    void writeBuffered(BooleanSupplier mayOpen);
+    boolean writeBuffered(BooleanSupplier mayOpen);
 
     /** Reports that the round of {@link #writeSmall} is durable. */
     void roundEnded();

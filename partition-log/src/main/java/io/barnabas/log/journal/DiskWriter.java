@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,6 +41,9 @@ public final class DiskWriter {
     /** Batches are buffered only while the disk has room for this many times all buffers, so that their write will succeed. */
     private static final int ROOM_FOR_BUFFERS = 8;
 
+    /** The same for the files of their logs, which may not exist yet. */
+    private static final int ROOM_FOR_FILES = 4;
+
     private final Disk disk;
     private final Settings settings;
     private final DiskThreads threads;
@@ -50,7 +55,11 @@ public final class DiskWriter {
     private final AtomicLong roundTurns = new AtomicLong();
     private final AtomicLong syncTurns = new AtomicLong();
     private final AtomicBoolean isAwake = new AtomicBoolean();
-    private final Queue<DiskLog> buffering = new ConcurrentLinkedQueue<>();
+    private final Queue<DiskLog> buffering = new LinkedBlockingQueue<>();
+
+    /** The logs whose buffers were left to the checkpoint. */
+    private final Set<DiskLog> postponed = ConcurrentHashMap.newKeySet();
+
     private final AtomicBoolean isWritingBuffers = new AtomicBoolean();
 
     /** By partition, the logs that were closed while they still needed the journal. */
@@ -73,8 +82,14 @@ public final class DiskWriter {
      * @param journal the directory of the journal's files
      * @param marks stores the journal's mark, outside of that directory
      * @param usableBytes returns the free space beyond the reserve
+     * @param usableLogs returns the number of new logs whose files fit beyond the reserves of bytes and inodes
      */
-    public record Disk(SegmentFiles files, Path journal, JournalMark.Store marks, LongSupplier usableBytes) {}
+    public record Disk(
+            SegmentFiles files,
+            Path journal,
+            JournalMark.Store marks,
+            LongSupplier usableBytes,
+            LongSupplier usableLogs) {}
 
     /**
      * The settings of a writer.
@@ -158,10 +173,18 @@ public final class DiskWriter {
 
     /** Returns the memory in which the batches of a round may wait; null when they have to be written at once. */
     public @Nullable MemoryShare buffers() {
+        return hasRoomForBuffers() ? settings.buffers() : null;
+    }
+
+    private boolean hasRoomForBuffers() {
         return disk.usableBytes().getAsLong() / ROOM_FOR_BUFFERS
                         >= settings.buffers().size()
-                ? settings.buffers()
-                : null;
+                && disk.usableLogs().getAsLong() / ROOM_FOR_FILES > buffering.size() + postponed.size();
+    }
+
+    /** Not so on a disk that is full already: there a write would stop a replica that can still be read. */
+    private boolean isRoomRunningOut() {
+        return !hasRoomForBuffers() && disk.usableLogs().getAsLong() > 0;
     }
 
     /** Has a log's {@link DiskLog#writeBuffered} called by the next {@link #step}. */
@@ -169,21 +192,39 @@ public final class DiskWriter {
         buffering.add(log);
     }
 
+    /** Notes that a log has written its buffer for a checkpoint. */
+    public void checkpointed(DiskLog log) {
+        postponed.remove(log);
+    }
+
     /** Goes on with the checkpoint, and begins to write the buffered batches unless that is under way. Called every second. */
     public void step() {
         checkpoint.step();
-        if (!buffering.isEmpty() && !isWritingBuffers.getAndSet(true)) {
+        boolean hasWork = !buffering.isEmpty() || !postponed.isEmpty() && isRoomRunningOut();
+        if (hasWork && !isWritingBuffers.getAndSet(true)) {
             threads.checkpoints().execute(this::writeBuffers);
         }
     }
 
-    /** Leaves most closed files to the checkpoint, which then opens each of them once, and need not read it back. */
+    /**
+     * Leaves most closed files to the checkpoint, which then opens each of them once, and need not read it back. When room on the
+     * disk gets short, all are written before others take it.
+     */
     private void writeBuffers() {
-        AtomicInteger openings = new AtomicInteger(settings.journal().filesPerStep());
         try {
+            AtomicInteger openings = new AtomicInteger(settings.journal().filesPerStep());
             // A busy log comes again at once, and waits for the next call.
             for (int left = buffering.size(); left > 0; left--) {
-                buffering.remove().writeBuffered(() -> openings.getAndDecrement() > 0);
+                DiskLog log = buffering.remove();
+                // Added first, so that a checkpoint which writes the buffer meanwhile removes it.
+                postponed.add(log);
+                if (log.writeBuffered(() -> openings.getAndDecrement() > 0)) {
+                    postponed.remove(log);
+                }
+            }
+            if (isRoomRunningOut()) {
+                postponed.removeIf(
+                        log -> log.writeBuffered(() -> disk.usableLogs().getAsLong() > 0));
             }
         } finally {
             isWritingBuffers.set(false);

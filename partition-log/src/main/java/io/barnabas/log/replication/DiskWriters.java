@@ -101,7 +101,10 @@ final class DiskWriters implements AutoCloseable {
 
     /** Notes that a replica has left this node, and needs no journal. */
     void removed(UUID partition) {
-        writers.values().forEach(writer -> writer.release(partition));
+        writers.forEach((directory, writer) -> {
+            writer.release(partition);
+            directory.releaseFilesOf(partition);
+        });
     }
 
     /** Gives up the journals that were replayed, and begins the checkpoints; after all replicas were opened. */
@@ -185,7 +188,8 @@ final class DiskWriters implements AutoCloseable {
                         config.files(),
                         directory.journal(),
                         mark -> storeMark(directory, mark),
-                        () -> directory.space().roomBytes()),
+                        () -> directory.space().roomBytes(),
+                        () -> directory.space().roomForReplicas()),
                 new DiskWriter.Settings(
                         config.flushMode(),
                         config.journal(),

@@ -120,15 +120,19 @@ final class LogWriter implements DiskLog {
     }
 
     @Override
-    public void writeBuffered(BooleanSupplier mayOpen) {
+    public boolean writeBuffered(BooleanSupplier mayOpen) {
         isBufferDue = false;
         try {
-            if (isUsable() && (!segments.buffersForClosedFile() || mayOpen.getAsBoolean())) {
+            if (isUsable()) {
+                if (segments.buffersForClosedFile() && !mayOpen.getAsBoolean()) {
+                    return false;
+                }
                 segments.writeBuffered();
             }
         } catch (IOException | RuntimeException e) {
             failUnlessClosed(e);
         }
+        return true;
     }
 
     @Override
@@ -285,6 +289,7 @@ final class LogWriter implements DiskLog {
             }
             failUnlessClosed(e);
         }
+        setting.disk().checkpointed(this);
         changing.lock();
         try {
             if (isUsable()) {

@@ -310,6 +310,9 @@ final class ReplicaLog implements Closeable {
         if (header.baseOffset() < endOffset && endOffset > wantedStart) {
             throw new IllegalStateException(header + " cannot follow, the log ends at " + endOffset);
         }
+        if (endOffset == 0) {
+            setting.files().expectFirstWrite();
+        }
         long nowMs = setting.clockMs().getAsLong();
         if (header.isControl()) {
             // Written before the marker: a consumer that reads up to the marker must find it.

@@ -36,6 +36,9 @@ public interface SegmentFiles {
         return false;
     }
 
+    /** Notes that a log has accepted its first batch, so that space is kept for its files. Never blocks. */
+    default void expectFirstWrite() {}
+
     /** Makes a directory and its parents unless it is there. */
     void createDirectory(Path directory) throws IOException;
 

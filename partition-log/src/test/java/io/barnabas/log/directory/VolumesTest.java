@@ -14,8 +14,11 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +84,37 @@ class VolumesTest {
             files.inodes = new Inodes(100_000, free);
             assertThat(measure(directories)).isEqualTo(stage);
             assertThat(directories.online().getFirst().status().lacksFiles()).isEqualTo(stage != SpaceStage.AMPLE);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000, 1000", "1003, 0", "1, 0"})
+    void newReplicasHaveRoomOnlyBeyondTheReserveOfInodes(long free, long replicas) throws IOException {
+        Scarce files = new Scarce();
+        try (LogDirectories directories = open(files, "a")) {
+            files.inodes = new Inodes(100_000, free);
+            measure(directories);
+            assertThat(directories.online().getFirst().space().roomForReplicas())
+                    .isEqualTo(replicas);
+        }
+    }
+
+    @Test
+    void filesThatAreYetToBeCreatedCountAtOnceAndAfterAMeasurement() throws IOException {
+        Scarce files = new Scarce();
+        try (LogDirectories directories = open(files, "a")) {
+            files.inodes = new Inodes(100_000, 5_000);
+            measure(directories);
+            LogDirectory home = directories.online().getFirst();
+            List<UUID> replicas =
+                    LongStream.range(0, 1_001).mapToObj(id -> new UUID(0, id)).toList();
+
+            replicas.forEach(home::reserveFilesOf);
+            assertThat(home.space().stage()).isEqualTo(SpaceStage.FULL);
+            assertThat(measure(directories)).isEqualTo(SpaceStage.FULL);
+
+            replicas.forEach(home::releaseFilesOf);
+            assertThat(measure(directories)).isEqualTo(SpaceStage.AMPLE);
         }
     }
 

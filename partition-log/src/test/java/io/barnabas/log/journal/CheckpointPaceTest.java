@@ -39,13 +39,14 @@ class CheckpointPaceTest {
     private DiskWriter writer;
     private byte @Nullable [] mark;
     private long usableBytes = Long.MAX_VALUE;
+    private long usableLogs = Long.MAX_VALUE;
     private int opened;
     private int synced;
 
     @BeforeEach
     void writeToManyLogs() {
         writer = new DiskWriter(
-                new DiskWriter.Disk(SegmentFiles.direct(), directory, this::store, () -> usableBytes),
+                new DiskWriter.Disk(SegmentFiles.direct(), directory, this::store, () -> usableBytes, () -> usableLogs),
                 new DiskWriter.Settings(FlushMode.SYNC, CONFIG, () -> true, new MemoryShare("buffers", 1)),
                 new DiskThreads(tasks::add, tasks::add, tasks::add),
                 metrics,
@@ -87,6 +88,40 @@ class CheckpointPaceTest {
         run(writer::step);
         run(writer::step);
         assertThat(opened).isEqualTo(PER_STEP);
+    }
+
+    @Test
+    void allFilesAreCreatedWhenRoomForThemGetsShort() {
+        run(writer::step);
+        assertThat(writer.buffers()).isNotNull();
+
+        usableLogs = 100;
+        assertThat(writer.buffers()).isNull();
+        run(writer::step);
+
+        assertThat(opened).isEqualTo(35);
+        assertThat(writer.buffers()).isNotNull();
+    }
+
+    @Test
+    void aFullDiskLeavesTheBuffersToTheCheckpoint() {
+        run(writer::step);
+        usableLogs = 0;
+        run(writer::step);
+
+        assertThat(opened).isEqualTo(PER_STEP);
+    }
+
+    @Test
+    void aLogNeedsNoRoomAfterItsCheckpoint() {
+        run(writer::step);
+        run(writer::tick);
+        for (int step = 0; step < 3; step++) {
+            run(writer::step);
+        }
+        usableLogs = 4;
+
+        assertThat(writer.buffers()).isNotNull();
     }
 
     @Test
@@ -187,8 +222,10 @@ class CheckpointPaceTest {
         }
 
         @Override
-        public void writeBuffered(BooleanSupplier mayOpen) {
-            opened += mayOpen.getAsBoolean() ? 1 : 0;
+        public boolean writeBuffered(BooleanSupplier mayOpen) {
+            boolean opens = mayOpen.getAsBoolean();
+            opened += opens ? 1 : 0;
+            return opens;
         }
 
         @Override
@@ -200,6 +237,7 @@ class CheckpointPaceTest {
         @Override
         public void checkpoint() {
             synced++;
+            writer.checkpointed(this);
         }
     }
 }

@@ -21,7 +21,8 @@ class DiskQueuesTest {
     private final Queue<Runnable> rounds = new ArrayDeque<>();
     private final Queue<Runnable> syncs = new ArrayDeque<>();
     private final DiskWriter writer = new DiskWriter(
-            new DiskWriter.Disk(SegmentFiles.direct(), Path.of("unused"), mark -> new CompletableFuture<>(), () -> 0),
+            new DiskWriter.Disk(
+                    SegmentFiles.direct(), Path.of("unused"), mark -> new CompletableFuture<>(), () -> 0, () -> 0),
             new DiskWriter.Settings(FlushMode.ASYNC, JournalConfig.of(0), () -> false, new MemoryShare("buffers", 1)),
             new DiskThreads(rounds::add, syncs::add, Runnable::run),
             new LogMetrics(),
@@ -60,7 +61,9 @@ class DiskQueuesTest {
         }
 
         @Override
-        public void writeBuffered(BooleanSupplier mayOpen) {}
+        public boolean writeBuffered(BooleanSupplier mayOpen) {
+            return true;
+        }
 
         @Override
         public void waitsIn(LongSupplier queueTurns) {

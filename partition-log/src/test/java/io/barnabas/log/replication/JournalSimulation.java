@@ -115,7 +115,7 @@ final class JournalSimulation {
         files = new Sabotaged(next);
         List.of(rounds, syncs, checkpoints).forEach(Deque::clear);
         writer = new DiskWriter(
-                new DiskWriter.Disk(files, JOURNAL, this::storeMark, () -> Long.MAX_VALUE),
+                new DiskWriter.Disk(files, JOURNAL, this::storeMark, () -> Long.MAX_VALUE, () -> Long.MAX_VALUE),
                 new DiskWriter.Settings(FlushMode.SYNC, CONFIG, () -> true, new MemoryShare("buffers", BUFFERS)),
                 new DiskThreads(rounds::add, syncs::add, checkpoints::add),
                 metrics,
