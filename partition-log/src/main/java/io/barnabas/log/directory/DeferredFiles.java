@@ -73,8 +73,7 @@ final class DeferredFiles implements SegmentFiles {
 
     @Override
     public void expectFirstWrite() {
-        // Without the lock, which is held while the disk works. A creation that ends meanwhile must still release the
-        // files.
+        // Takes no lock, since create() holds it while the disk works. A creation may therefore end in between.
         if (!exists()) {
             home.reserveFilesOf(partitionId);
             if (exists()) {

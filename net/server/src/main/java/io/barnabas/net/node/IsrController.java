@@ -87,7 +87,6 @@ final class IsrController {
         this.nodeId = nodeId;
         this.quorum = quorum;
         this.host = host;
-
         this.clockNs = clockNs;
         long nowNs = clockNs.getAsLong();
         this.returns = balance.enabled()
