@@ -22,6 +22,8 @@ final class ElectionBackoff {
 
     private static final int MOST_DOUBLINGS = 5;
 
+    private static final int NO_NODE = -1;
+
     private final int node;
     /** The elections in which this replica has stood or voted since it last knew a leader. */
     private int elections;
@@ -29,6 +31,8 @@ final class ElectionBackoff {
     private long silentSinceNs;
     private long dueNs;
     private boolean hasVoted;
+    /** The node of a candidate that cannot get this replica's vote, since the last call of {@link #isDue}. */
+    private int candidateBehind = NO_NODE;
 
     ElectionBackoff(int node) {
         this.node = node;
@@ -49,6 +53,7 @@ final class ElectionBackoff {
     /** Notes a vote for another candidate, which needs the time to win and to announce itself (Raft, 5.2). */
     void voted() {
         hasVoted = true;
+        candidateBehind = NO_NODE;
         elections++;
     }
 
@@ -66,10 +71,13 @@ final class ElectionBackoff {
         return leastNs + ThreadLocalRandom.current().nextLong(leastNs);
     }
 
-    /** Lets the replica become a candidate at the next call of {@link #isDue}. */
-    void hurry() {
+    /**
+     * Ends the pause, since a candidate's log is behind this replica's. The order of preference still applies: all replicas with
+     * a longer log hear that candidate at the same moment, and would split the votes each time that it asks.
+     */
+    void hurry(int candidate) {
         hasVoted = false;
-        dueNs = 1;
+        candidateBehind = candidate;
     }
 
     /**
@@ -84,12 +92,14 @@ final class ElectionBackoff {
             hasVoted = false;
             dueNs = nowNs + Math.max(electionTimeoutNs, 2 * pauseNs());
         }
-        if (dueNs == 0) {
-            int before = (int) preference.stream()
+        if (dueNs == 0 || candidateBehind != NO_NODE) {
+            long before = preference.stream()
                     .takeWhile(other -> other != node)
-                    .filter(mayStand::test)
+                    .filter(other -> other != candidateBehind && mayStand.test(other))
                     .count();
-            dueNs = nowNs + before * TURN_NS;
+            long turnNs = nowNs + before * TURN_NS;
+            dueNs = dueNs == 0 ? turnNs : Math.min(dueNs, turnNs);
+            candidateBehind = NO_NODE;
         }
         if (nowNs < dueNs) {
             return false;
@@ -104,5 +114,6 @@ final class ElectionBackoff {
         silentSinceNs = 0;
         dueNs = 0;
         hasVoted = false;
+        candidateBehind = NO_NODE;
     }
 }

@@ -180,22 +180,21 @@ final class ElectionTimer {
     }
 
     /** Notes a message, after this replica has decided about it. */
-    void heard(Message message) {
+    void heard(ReplicaId from, Message message) {
         switch (message) {
             case Message.VoteRequest ask -> {
                 clock.step();
-                asked(ask);
+                asked(from, ask);
             }
             case Message.VoteResponse _, Message.BeginEpoch _, Message.Follow _ -> clock.step();
             default -> {}
         }
     }
 
-    private void asked(Message.VoteRequest ask) {
+    private void asked(ReplicaId from, Message.VoteRequest ask) {
         ReplicaState after = driver.state();
         if (!ask.position().isAtLeast(after.position())) {
-            // The candidate's log is behind this replica's, which therefore stands for election without delay.
-            candidacy.hurry();
+            candidacy.hurry(from.node());
         } else if (!ask.preVote()
                 && after.role() instanceof Following
                 && after.stored().currentEpoch() == ask.epoch()) {

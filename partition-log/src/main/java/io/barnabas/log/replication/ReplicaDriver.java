@@ -268,7 +268,7 @@ final class ReplicaDriver {
             leaderWatermark = follower.history().isPresent() ? told.highWatermark() : UNKNOWN;
             show();
         }
-        watch.heard(message);
+        watch.heard(from, message);
         if (message instanceof Message.Synced) {
             leader.followed();
         }

@@ -36,11 +36,25 @@ class ElectionBackoffTest {
     @Test
     void aVoteForOneWhoCannotWinAnyMoreHoldsNobodyUp() {
         first.voted();
-        first.hurry();
+        first.hurry(2);
         assertThat(isDue(1)).isTrue();
         first.voted();
         first.rest();
         assertThat(isDue(2)).isTrue();
+    }
+
+    @Test
+    void replicasThatHearTheSameShorterCandidateStandOneAfterTheOther() {
+        ElectionBackoff second = new ElectionBackoff(2);
+        ElectionBackoff third = new ElectionBackoff(3);
+        for (ElectionBackoff replica : List.of(second, third)) {
+            replica.stood(1);
+            replica.hurry(1);
+        }
+        assertThat(second.isDue(2, TIMEOUT, PREFERENCE, node -> true)).isTrue();
+        assertThat(third.isDue(2, TIMEOUT, PREFERENCE, node -> true)).isFalse();
+        assertThat(third.isDue(2 + TimeUnit.MILLISECONDS.toNanos(100), TIMEOUT, PREFERENCE, node -> true))
+                .isTrue();
     }
 
     @Test

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that a partition commits again under a fault that never ends, if enough replicas reach each other, and that its leader
@@ -36,6 +37,13 @@ class LivenessTest {
                 "liveness",
                 Seeds.bound(20, 1_000),
                 random -> assertThat(outage(random, Sabotage.NONE)).isEmpty());
+    }
+
+    /** Replicas with equally long logs hear the same shorter candidate, while a leader whose batches are lost yields. */
+    @ParameterizedTest
+    @ValueSource(longs = {350_352_000_354L, 350_352_020_112L})
+    void aShorterCandidateDoesNotMakeTheOthersSplitTheirVotes(long seed) {
+        assertThat(outage(new SplittableRandom(seed), Sabotage.NONE)).isEmpty();
     }
 
     @ParameterizedTest

@@ -56,12 +56,7 @@ final class TimerModel {
             return Optional.of(new Event.LeaderLost());
         }
         if (due == UNSET) {
-            due = now
-                    + TURN
-                            * (int) members.current().stream()
-                                    .filter(member ->
-                                            member.node() < state.self().node() && isAlive.test(member))
-                                    .count();
+            due = now + turn(state, isAlive);
         }
         if (now < due) {
             return Optional.empty();
@@ -101,6 +96,13 @@ final class TimerModel {
         return isAlive.test(member) ? StallRule.Peer.WORKS : StallRule.Peer.DOWN;
     }
 
+    private static int turn(ReplicaState state, Predicate<ReplicaId> mayWin) {
+        return TURN
+                * (int) state.stored().members().current().stream()
+                        .filter(member -> member.node() < state.self().node() && mayWin.test(member))
+                        .count();
+    }
+
     private int pause() {
         return PAUSE << Math.clamp(elections - 2, 0, 5);
     }
@@ -111,9 +113,10 @@ final class TimerModel {
             elections = 0;
             awaitedLeader = 0;
             due = UNSET;
-        } else if (event instanceof Event.Heard(ReplicaId _, Message.VoteRequest ask)) {
+        } else if (event instanceof Event.Heard(ReplicaId from, Message.VoteRequest ask)) {
             if (!ask.position().isAtLeast(after.position())) {
-                due = now;
+                int turn = now + turn(after, isAlive.and(member -> !member.equals(from)));
+                due = due == UNSET ? turn : Math.min(due, turn);
             } else if (!ask.preVote()
                     && after.role() instanceof Following
                     && after.stored().currentEpoch() == ask.epoch()) {
