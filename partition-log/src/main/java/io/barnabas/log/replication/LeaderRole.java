@@ -139,16 +139,17 @@ final class LeaderRole {
         if (term == null) {
             return 0;
         }
-        return awaitsRoutes(term)
+        return awaitsFollowers(term)
                 ? nowNs - term.electedNs()
                 : commits.waitedNs(term.epoch(), driver.state().highWatermark(), log.endOffset(), nowNs);
     }
 
-    /** Whether a failed route may be the reason why the leader does not serve yet. */
-    private boolean awaitsRoutes(LeaderTerm term) {
+    private boolean awaitsFollowers(LeaderTerm term) {
         return !term.isServing()
-                && StallRule.hasFailedRoute(
-                        driver.members(), environment.network().get().severed());
+                && StallRule.awaitsFollowers(
+                        driver.state(),
+                        StallRule.hasFailedRoute(
+                                driver.members(), environment.network().get().severed()));
     }
 
     /** Notes that nothing was outstanding until now, while no ticks came. */
@@ -163,7 +164,7 @@ final class LeaderRole {
         long end = state.log().endOffset();
         return term != null
                 && (term.hasUnsentWatermark()
-                        || awaitsRoutes(term)
+                        || awaitsFollowers(term)
                         || state.highWatermark() < end
                         || state.log().syncedOffset() < end);
     }

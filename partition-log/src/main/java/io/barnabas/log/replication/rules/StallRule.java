@@ -39,6 +39,17 @@ public final class StallRule {
                 && members.all().stream().anyMatch(member -> severedNodes.contains(member.node()));
     }
 
+    /**
+     * Whether a new leader waits to become ready for a reason that may last: a route has failed, or a follower lacks records.
+     * The high watermark does not show that, since the leader may know that all its records are committed.
+     */
+    public static boolean awaitsFollowers(ReplicaState state, boolean hasFailedRoute) {
+        long end = state.log().endOffset();
+        return state.role() instanceof Leading leading
+                && !leading.ready()
+                && (hasFailedRoute || leading.synced().values().stream().anyMatch(offset -> offset < end));
+    }
+
     /** The state of a member's node, as the leader knows it. */
     public enum Peer {
         /** The leader's own node, or another that is heard and can store records. */

@@ -2,10 +2,15 @@ package io.barnabas.log.replication.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class StallRuleTest {
+
+    private static final ReplicaId LEADER = new ReplicaId(1, 0);
+    private static final ReplicaId FOLLOWER = new ReplicaId(2, 0);
+    private static final Members MEMBERS = Members.of(1, LEADER, FOLLOWER, new ReplicaId(3, 0));
 
     @Test
     void aLeaderThatMayOnlyBeSlowGetsMoreTime() {
@@ -17,8 +22,31 @@ class StallRuleTest {
 
     @Test
     void aFailedRouteConcernsOnlyThePartitionsWithAReplicaBehindIt() {
-        Members members = Members.of(1, new ReplicaId(1, 0), new ReplicaId(2, 0), new ReplicaId(3, 0));
-        assertThat(StallRule.hasFailedRoute(members, Set.of(3, 4))).isTrue();
-        assertThat(StallRule.hasFailedRoute(members, Set.of(4))).isFalse();
+        assertThat(StallRule.hasFailedRoute(MEMBERS, Set.of(3, 4))).isTrue();
+        assertThat(StallRule.hasFailedRoute(MEMBERS, Set.of(4))).isFalse();
+    }
+
+    @Test
+    void aNewLeaderWhoseRecordsAreAllCommittedStillWaitsForAFollowerThatLacksThem() {
+        assertThat(StallRule.awaitsFollowers(leader(false, Map.of(FOLLOWER, 2L)), false))
+                .isTrue();
+        assertThat(StallRule.awaitsFollowers(leader(false, Map.of(FOLLOWER, 3L)), false))
+                .isFalse();
+        assertThat(StallRule.awaitsFollowers(leader(true, Map.of(FOLLOWER, 2L)), true))
+                .isFalse();
+    }
+
+    /** With thousands of elections at once, the first answer can take long. */
+    @Test
+    void aFollowerThatHasNotAnsweredCountsOnlyWithAFailedRoute() {
+        assertThat(StallRule.awaitsFollowers(leader(false, Map.of()), false)).isFalse();
+        assertThat(StallRule.awaitsFollowers(leader(false, Map.of()), true)).isTrue();
+    }
+
+    /** Returns a leader with three records, all of them committed. */
+    private static ReplicaState leader(boolean isReady, Map<ReplicaId, Long> synced) {
+        StoredState stored = new StoredState(1, LeaderHistory.NEW.begin(1, 3), MEMBERS);
+        ReplicaState restored = ReplicaRules.restore(LEADER, stored, 0, 3, 3, 1);
+        return Sabotage.with(restored, new ReplicaState.Leading(isReady, synced, Map.of(), 0, false));
     }
 }

@@ -71,7 +71,7 @@ final class TimerModel {
     private boolean givesUp(ReplicaState state, Leading leader, int now) {
         Members members = state.stored().members();
         boolean waits = state.highWatermark() < state.log().endOffset()
-                || (!leader.ready() && members.all().stream().anyMatch(isSevered));
+                || StallRule.awaitsFollowers(state, members.all().stream().anyMatch(isSevered));
         stalled = waits && state.highWatermark() == highWatermark ? stalled + 1 : 0;
         highWatermark = state.highWatermark();
         if (StallRule.stepsDown(
