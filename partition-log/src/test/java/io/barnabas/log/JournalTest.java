@@ -1,7 +1,6 @@
 package io.barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.barnabas.log.PartitionReplica.Acks;
@@ -11,14 +10,8 @@ import io.barnabas.log.journal.JournalConfig;
 import io.barnabas.log.replication.PartitionHost;
 import io.barnabas.log.replication.ReplicaRetirement;
 import io.barnabas.log.rules.LogConfig;
-import io.barnabas.log.segment.DiskFaults;
-import io.barnabas.log.segment.ForwardingFiles;
-import io.barnabas.log.segment.Inodes;
-import io.barnabas.log.segment.SegmentFiles;
-import io.barnabas.log.upkeep.KeptReplica;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -26,17 +19,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,40 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("cluster")
-class JournalTest {
+class JournalTest extends JournaledNode {
 
-    private static final int NODE = 1;
     private static final int BLOCK = 4096;
-    private static final JournalConfig NO_CHECKPOINTS =
-            new JournalConfig(1 << 20, 1 << 20, 64 << 10, TimeUnit.HOURS.toMillis(1), 200);
-    private static final IOException BROKEN = new IOException("Input/output error");
-
-    @TempDir
-    Path directory;
-
-    private final DiskFaults disk = new DiskFaults();
-    private LocalHosts hosts;
-    private UUID partition;
-
-    @BeforeEach
-    void start() throws Exception {
-        hosts = new LocalHosts(directory, 1, FlushMode.SYNC, id -> disk);
-        hosts.journal(NO_CHECKPOINTS);
-        hosts.stop(NODE);
-        hosts.start(NODE);
-        partition = hosts.create("t", LogConfig.DEFAULT);
-        for (String value : List.of("a", "b", "c")) {
-            assertThat(append(partition, value)).isInstanceOf(AppendOutcome.Appended.class);
-        }
-        // No test waits for a checkpoint, so this is the periodic write of buffered batches.
-        await().atMost(Duration.ofMinutes(3))
-                .until(() -> segmentBytes(partition) == 3L * Batches.of("a").remaining());
-    }
-
-    @AfterEach
-    void stop() {
-        hosts.close();
-    }
 
     @Test
     void theSmallBatchesOfManyPartitionsShareOneSync() throws Exception {
@@ -112,134 +70,6 @@ class JournalTest {
         losePower();
         hosts.start(NODE);
         assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLogWhoseFileWasLeftToTheCheckpointIsReadAndSurvives(boolean crashes) throws Exception {
-        hosts.stop(NODE);
-        hosts.journal(new JournalConfig(1 << 20, 1 << 20, 64 << 10, NO_CHECKPOINTS.checkpointMs(), 0));
-        hosts.start(NODE);
-        UUID fresh = hosts.create("fresh", LogConfig.DEFAULT);
-        append(fresh, "x");
-        append(partition, "d");
-        // The file of this partition is open.
-        await().atMost(Duration.ofMinutes(3))
-                .until(() -> segmentBytes(partition) == 4L * Batches.of("a").remaining());
-        assertThat(logOf(fresh).getParent()).doesNotExist();
-        assertThat(Batches.readAll(hosts.leader(fresh))).containsExactly("0=x");
-
-        if (crashes) {
-            losePower(hosts, fresh);
-        } else {
-            hosts.stop(NODE);
-        }
-        hosts.start(NODE);
-
-        assertThat(Batches.readAll(hosts.leader(fresh))).containsExactly("0=x");
-    }
-
-    @Test
-    void newLogsAreRefusedBeforeTheirFilesUseTheReserveOfInodes(@TempDir Path other) throws Exception {
-        DiskFaults slow = new DiskFaults();
-        SegmentFiles scarce = new ForwardingFiles(slow) {
-            @Override
-            public Inodes inodes(Path of) {
-                return new Inodes(100_000, 1_010);
-            }
-        };
-        try (LocalHosts one = new LocalHosts(other, 1, FlushMode.SYNC, id -> scarce)) {
-            List<PartitionReplica> leaders = new ArrayList<>();
-            for (int i = 0; i < 20; i++) {
-                leaders.add(one.leader(one.create("t" + i, LogConfig.DEFAULT)));
-            }
-            slow.holdSyncs();
-            try {
-                List<CompletableFuture<AppendOutcome>> appends = leaders.stream()
-                        .map(leader -> leader.append(Batches.of("x"), Acks.MAJORITY))
-                        .toList();
-
-                assertThat(appends.getLast().get(3, TimeUnit.MINUTES)).isInstanceOf(AppendOutcome.Refused.class);
-            } finally {
-                slow.releaseSyncs();
-            }
-        }
-    }
-
-    @Test
-    void aMoveLeavesAReplicaRunningWhoseBufferCannotBeWritten(@TempDir Path other) throws Exception {
-        DiskFaults full = new DiskFaults();
-        try (LocalHosts two = new LocalHosts(other, 1, FlushMode.SYNC, 2, id -> full)) {
-            two.journal(new JournalConfig(1 << 20, 1 << 20, 64 << 10, NO_CHECKPOINTS.checkpointMs(), 0));
-            two.stop(NODE);
-            PartitionHost host = two.start(NODE);
-            UUID id = two.create("t", LogConfig.DEFAULT);
-            two.leader(id).append(Batches.of("x"), Acks.MAJORITY).get();
-            Path target = two.disk(NODE, host.directoryOf(id).orElseThrow().equals(two.disk(NODE, 0)) ? 1 : 0);
-            full.failWrites(new IOException("No space left on device"));
-
-            assertThatThrownBy(host.place(id, target)::get).hasMessageContaining("No space left");
-            assertThat(host.replica(id).orElseThrow().status().failure()).isEmpty();
-            assertThat(Batches.readAll(two.leader(id))).containsExactly("0=x");
-
-            full.failWrites(null);
-            host.place(id, target).get();
-            assertThat(Batches.readAll(two.leader(id))).containsExactly("0=x");
-        }
-    }
-
-    @Test
-    void aBatchThatItsSegmentRefusesComesBackFromTheJournalAfterAStop() throws Exception {
-        failLateWrite(BROKEN);
-
-        hosts.stop(NODE);
-        disk.failWrites(null);
-        hosts.start(NODE);
-
-        assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c", "3=d");
-    }
-
-    @Test
-    void theSurveyOfAFailedReplicaCountsItsBufferAndAHoleBeforeIt() throws Exception {
-        failLateWrite(BROKEN);
-        try (FileChannel segment =
-                FileChannel.open(logOf(partition).resolve(segmentName(0)), StandardOpenOption.WRITE)) {
-            segment.truncate(Batches.of("a").remaining());
-        }
-
-        LogRemains remains = hosts.host(NODE).remains(partition).get().orElseThrow();
-
-        assertThat(remains.endOffset()).isEqualTo(4);
-        assertThat(remains.lostOffsets()).isEqualTo(2);
-    }
-
-    @Test
-    void aBatchThatItsSegmentRefusesComesBackWithItsOfflineDirectory() throws Exception {
-        KeptReplica other = (KeptReplica) hosts.leader(hosts.create("other", LogConfig.DEFAULT));
-        failLateWrite(BROKEN);
-        Path away = Files.move(hosts.directory(NODE), directory.resolve("away"));
-        other.fail("cannot write", BROKEN);
-        await().atMost(Duration.ofMinutes(3)).until(() -> !hosts.failures().isEmpty());
-        Files.move(away, hosts.directory(NODE));
-
-        hosts.host(NODE).remove(partition).get();
-        hosts.stop(NODE);
-        disk.failWrites(null);
-
-        assertThat(hosts.start(NODE).replica(partition).orElseThrow().offsets().logEndOffset())
-                .isEqualTo(4);
-    }
-
-    @Test
-    void aBatchThatItsSegmentRefusesIsSetAsideWithItsReplica() throws Exception {
-        failLateWrite(BROKEN);
-
-        hosts.host(NODE).remove(partition).get();
-
-        assertThat(hosts.host(NODE).setAside().list())
-                .singleElement()
-                .satisfies(log -> assertThat(log.path().resolve(SetAsideLog.JOURNALED))
-                        .hasSize(Batches.of("d").remaining()));
     }
 
     @Test
@@ -371,10 +201,6 @@ class JournalTest {
         assertThat(hosts.host(NODE).remains(partition).get()).contains(new LogRemains(0, 3, 0));
         hosts.recover(NODE, partition);
         assertThat(Batches.readAll(hosts.leader(partition))).containsExactly("0=a", "1=b", "2=c");
-    }
-
-    private static String segmentName(int base) {
-        return String.format(Locale.ROOT, "%020d.log", base);
     }
 
     @Test
@@ -540,55 +366,8 @@ class JournalTest {
         }
     }
 
-    private AppendOutcome append(UUID to, String value) throws Exception {
-        return hosts.leader(to).append(Batches.of(value), Acks.MAJORITY).get();
-    }
-
-    private Optional<String> failure(UUID of) {
-        return hosts.host(NODE).replica(of).orElseThrow().status().failure();
-    }
-
-    private long segmentBytes(UUID of) {
-        return logOf(of).resolve(segmentName(0)).toFile().length();
-    }
-
-    /** Appends a batch that the journal takes and the segment refuses, and waits until that has stopped the replica. */
-    private void failLateWrite(IOException fault) throws Exception {
-        disk.only(logOf(partition));
-        disk.failWrites(fault);
-        assertThat(append(partition, "d")).isEqualTo(new AppendOutcome.Appended(3, 0));
-        await().atMost(Duration.ofMinutes(3)).until(() -> failure(partition).isPresent());
-    }
-
     private Path journal() {
         return hosts.directory(NODE).resolve("journal");
-    }
-
-    private Path logOf(UUID of) {
-        return logOf(hosts, of);
-    }
-
-    private static Path logOf(LocalHosts on, UUID of) {
-        return on.directory(NODE).resolve("partitions").resolve(of.toString()).resolve("log");
-    }
-
-    /** Leaves the node's files as they are now, but for the first partition's log, of which nothing was synced. */
-    private void losePower() throws IOException {
-        losePower(hosts, partition);
-    }
-
-    /** Returns the directory of the log that is lost. */
-    private Path losePower(LocalHosts of, UUID unsynced) throws IOException {
-        Path image = directory.resolve("image");
-        TestFolders.copy(of.directory(NODE), image);
-        of.stop(NODE);
-        TestFolders.delete(of.directory(NODE));
-        Files.move(image, of.directory(NODE));
-        Path log = logOf(of, unsynced);
-        if (Files.exists(log)) {
-            TestFolders.delete(log);
-        }
-        return log;
     }
 
     private void damageRound(int round) throws IOException {
