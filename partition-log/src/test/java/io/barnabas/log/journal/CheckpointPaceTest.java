@@ -42,6 +42,7 @@ class CheckpointPaceTest {
     private long usableLogs = Long.MAX_VALUE;
     private int opened;
     private int synced;
+    private boolean syncsFail;
 
     @BeforeEach
     void writeToManyLogs() {
@@ -170,6 +171,21 @@ class CheckpointPaceTest {
     }
 
     @Test
+    void aStopSyncsTheLogsOfACheckpointThatHasFailed() {
+        syncsFail = true;
+        run(writer::tick);
+        for (int step = 0; step < 3; step++) {
+            run(writer::step);
+        }
+        syncsFail = false;
+
+        close();
+
+        assertThat(synced).isEqualTo(35);
+        assertThat(mark).isNull();
+    }
+
+    @Test
     void aFileGrowsToItsLimitBeforeACheckpointIsNeeded() throws IOException {
         for (int rounds = 2; rounds < FILE_ROUNDS; rounds++) {
             writeRound(1);
@@ -235,7 +251,10 @@ class CheckpointPaceTest {
         public void writeAndSync() {}
 
         @Override
-        public void checkpoint() {
+        public void checkpoint() throws IOException {
+            if (syncsFail) {
+                throw new IOException("Too many open files");
+            }
             synced++;
             writer.checkpointed(this);
         }

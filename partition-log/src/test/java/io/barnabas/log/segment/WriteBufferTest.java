@@ -7,6 +7,7 @@ import io.barnabas.log.MemoryShare;
 import io.barnabas.seeds.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -57,6 +58,18 @@ class WriteBufferTest {
             assertThat(memory.taken()).isZero();
             file.release();
         });
+    }
+
+    @Test
+    void anotherChannelFindsTheBufferedBytes() throws IOException {
+        SegmentFile file = SegmentFile.onFirstWrite(disk, directory.resolve("0.log"));
+        file.write(new ByteBuffer[] {ByteBuffer.allocate(10)}, 0);
+        file.writeLater(new ByteBuffer[] {ByteBuffer.allocate(5)}, 10, memory);
+
+        try (FileChannel another = file.openAgain()) {
+            assertThat(another.size()).isEqualTo(15);
+        }
+        file.release();
     }
 
     @Test
