@@ -23,7 +23,7 @@ class BenchmarksPageTest {
     private static final Path ROOT = Path.of("..");
     private static final String KAFKA = "Kafka";
     private static final String BARNABAS = "Barnabas";
-    private static final Pattern UNIT = Pattern.compile("\\d (ms|s|MB/s|s/GB|cores)\\b");
+    private static final Pattern UNIT = Pattern.compile("\\d (ms|s/GB|s|MB/s|cores)\\b");
 
     private final List<Row> results;
 
