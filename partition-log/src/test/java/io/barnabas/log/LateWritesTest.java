@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -89,6 +90,36 @@ class LateWritesTest extends JournaledNode {
             } finally {
                 slow.releaseSyncs();
             }
+        }
+    }
+
+    @Test
+    void aStopWritesNoOptionalFilesIntoTheReserveOfInodes(@TempDir Path other) throws Exception {
+        AtomicLong free = new AtomicLong(50_000);
+        SegmentFiles scarce = new ForwardingFiles(new DiskFaults()) {
+            @Override
+            public Inodes inodes(Path of) {
+                return new Inodes(100_000, free.get());
+            }
+        };
+        try (LocalHosts one = new LocalHosts(other, 1, FlushMode.SYNC, id -> scarce)) {
+            UUID id = one.create("t", LogConfig.DEFAULT);
+            one.leader(id).append(Batches.of("x"), Acks.MAJORITY).get();
+            free.set(900);
+            await().atMost(Duration.ofMinutes(3))
+                    .until(() -> one.leader(id)
+                                    .append(Batches.of("y"), Acks.MAJORITY)
+                                    .get()
+                            instanceof AppendOutcome.Refused);
+
+            one.stop(NODE);
+            assertThat(logOf(one, id).resolve("clean-shutdown")).doesNotExist();
+
+            free.set(50_000);
+            one.start(NODE);
+            assertThat(Batches.readAll(one.leader(id))).startsWith("0=x");
+            one.stop(NODE);
+            assertThat(logOf(one, id).resolve("clean-shutdown")).exists();
         }
     }
 

@@ -98,6 +98,12 @@ public final class VolumeSpace {
         take(count * FILES_OF_NEW_REPLICA * BLOCK_BYTES);
     }
 
+    /** Counts files that can be done without. Returns false, and counts none, when they would use the reserve of inodes. */
+    public boolean takeOptionalFiles(int count) {
+        long leastFree = inodeLimits.reserveBytes() + count;
+        return freeInodes.getAndUpdate(free -> free < leastFree ? free : free - count) >= leastFree;
+    }
+
     /** Counts bytes that are about to be written. */
     public void take(long bytes) {
         freeBytes.addAndGet(-bytes);

@@ -6,6 +6,7 @@ import io.barnabas.log.PartitionSpec;
 import io.barnabas.log.TrimOutcome;
 import io.barnabas.log.compact.CleanableLog;
 import io.barnabas.log.directory.PartitionProperties;
+import io.barnabas.log.directory.VolumeSpace;
 import io.barnabas.log.replication.rules.Event;
 import io.barnabas.log.replication.rules.LeaderHistory;
 import io.barnabas.log.replication.rules.ReplicaId;
@@ -390,6 +391,12 @@ final class LocalReplica implements DelegatingReplica, KeptReplica {
     ReplicaLog servedLog() {
         ReplicaDriver running = running();
         return running == null ? null : running.log();
+    }
+
+    /** As {@link VolumeSpace#takeOptionalFiles}, for the volume of a replica that runs. */
+    boolean takeOptionalFiles(int count) {
+        ReplicaDriver running = running();
+        return running != null && running.space().volume().takeOptionalFiles(count);
     }
 
     @Override

@@ -3,15 +3,16 @@ package io.barnabas.log.replication;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Stops all replicas of a node. A log's snapshot and {@code clean-shutdown} file cost several syncs, and only save the next
  * start the reading of its newest batches. So a node with very many logs writes them only for the larger ones.
+ * They never use the reserve of inodes, which the next start needs.
  */
 final class ReplicaShutdown {
 
@@ -20,27 +21,22 @@ final class ReplicaShutdown {
     /** The number of logs that get these files however small they are. */
     private static final int LARGEST = 250;
 
+    private static final int FILES_PER_LOG = 2;
+
     /** Reading this much takes no longer than the syncs. */
     private static final long SMALL_BYTES = 1 << 20;
 
     /** The stop is given up when no replica closes for so long; the next start then recovers the rest as after a crash. */
     private static final long STALL_TIMEOUT_MS = 5_000;
 
-    private record SizedLog(ReplicaLog log, long bytes) {}
+    private record SizedLog(LocalReplica replica, ReplicaLog log, long bytes) {}
 
     private ReplicaShutdown() {}
 
     /** Stops the replicas, and waits until their files are closed or the disks stall. */
     static void run(Collection<LocalReplica> running) {
         List<LocalReplica> replicas = List.copyOf(running);
-        replicas.stream()
-                .map(LocalReplica::servedLog)
-                .filter(Objects::nonNull)
-                .map(log -> new SizedLog(log, log.segments().sizeInBytes()))
-                .sorted(Comparator.comparingLong(SizedLog::bytes).reversed())
-                .skip(LARGEST)
-                .filter(sized -> sized.bytes() < SMALL_BYTES)
-                .forEach(sized -> sized.log().omitShutdownFiles());
+        chooseShutdownFiles(replicas);
         CountDownLatch open = new CountDownLatch(replicas.size());
         replicas.forEach(replica -> replica.stop().whenComplete((closed, error) -> open.countDown()));
         try {
@@ -56,6 +52,21 @@ final class ReplicaShutdown {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void chooseShutdownFiles(List<LocalReplica> replicas) {
+        List<SizedLog> largestFirst = replicas.stream()
+                .flatMap(replica -> Stream.ofNullable(replica.servedLog())
+                        .map(log -> new SizedLog(replica, log, log.segments().sizeInBytes())))
+                .sorted(Comparator.comparingLong(SizedLog::bytes).reversed())
+                .toList();
+        for (int rank = 0; rank < largestFirst.size(); rank++) {
+            SizedLog sized = largestFirst.get(rank);
+            boolean isWorthIt = rank < LARGEST || sized.bytes() >= SMALL_BYTES;
+            if (!isWorthIt || !sized.replica().takeOptionalFiles(FILES_PER_LOG)) {
+                sized.log().omitShutdownFiles();
+            }
         }
     }
 }
