@@ -43,6 +43,7 @@ final class LeaderRole {
     private final ReplicaEnvironment environment;
     private final ReplicaLog log;
     private final CommitWatch commits = new CommitWatch();
+    private final CommitWatch catchUp = new CommitWatch();
     private final TransactionGate gate;
     private final ProducerGate evictions;
     /** The current leadership; null while there is none. */
@@ -133,23 +134,30 @@ final class LeaderRole {
         }
     }
 
-    /** Returns for how long records have waited without any commit, or this leader has waited to serve clients. */
+    /**
+     * Returns for how long records have waited without any commit, or this leader has waited to serve clients. Unless a route has
+     * failed, that wait begins again whenever a follower catches up a little.
+     */
     long waitedNs(long nowNs) {
         LeaderTerm term = lead;
         if (term == null) {
             return 0;
         }
-        return awaitsFollowers(term)
+        if (!awaitsFollowers(term)) {
+            return commits.waitedNs(term.epoch(), driver.state().highWatermark(), log.endOffset(), nowNs);
+        }
+        return hasFailedRoute()
                 ? nowNs - term.electedNs()
-                : commits.waitedNs(term.epoch(), driver.state().highWatermark(), log.endOffset(), nowNs);
+                : catchUp.waitedNs(term.epoch(), StallRule.followerProgress(driver.state()), Long.MAX_VALUE, nowNs);
     }
 
     private boolean awaitsFollowers(LeaderTerm term) {
-        return !term.isServing()
-                && StallRule.awaitsFollowers(
-                        driver.state(),
-                        StallRule.hasFailedRoute(
-                                driver.members(), environment.network().get().severed()));
+        return !term.isServing() && StallRule.awaitsFollowers(driver.state(), hasFailedRoute());
+    }
+
+    private boolean hasFailedRoute() {
+        return StallRule.hasFailedRoute(
+                driver.members(), environment.network().get().severed());
     }
 
     /** Notes that nothing was outstanding until now, while no ticks came. */

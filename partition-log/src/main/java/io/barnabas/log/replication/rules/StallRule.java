@@ -50,6 +50,13 @@ public final class StallRule {
                 && (hasFailedRoute || leading.synced().values().stream().anyMatch(offset -> offset < end));
     }
 
+    /** Returns a number that changes whenever a follower has stored more records. */
+    public static long followerProgress(ReplicaState state) {
+        return state.role() instanceof Leading leading
+                ? leading.synced().values().stream().mapToLong(Long::longValue).sum()
+                : 0;
+    }
+
     /** The state of a member's node, as the leader knows it. */
     public enum Peer {
         /** The leader's own node, or another that is heard and can store records. */

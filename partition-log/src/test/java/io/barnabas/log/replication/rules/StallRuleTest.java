@@ -43,6 +43,12 @@ class StallRuleTest {
         assertThat(StallRule.awaitsFollowers(leader(false, Map.of()), true)).isTrue();
     }
 
+    @Test
+    void aFollowerThatCatchesUpIsProgress() {
+        assertThat(StallRule.followerProgress(leader(false, Map.of(FOLLOWER, 2L))))
+                .isNotEqualTo(StallRule.followerProgress(leader(false, Map.of(FOLLOWER, 1L))));
+    }
+
     /** Returns a leader with three records, all of them committed. */
     private static ReplicaState leader(boolean isReady, Map<ReplicaId, Long> synced) {
         StoredState stored = new StoredState(1, LeaderHistory.NEW.begin(1, 3), MEMBERS);

@@ -29,6 +29,7 @@ final class TimerModel {
     private int awaitedLeader;
     private int stalled;
     private long highWatermark;
+    private long followerProgress;
     private int yieldsUntil;
 
     TimerModel(
@@ -72,7 +73,11 @@ final class TimerModel {
         Members members = state.stored().members();
         boolean waits = state.highWatermark() < state.log().endOffset()
                 || StallRule.awaitsFollowers(state, members.all().stream().anyMatch(isSevered));
-        stalled = waits && state.highWatermark() == highWatermark ? stalled + 1 : 0;
+        boolean catchesUp = !leader.ready()
+                && members.all().stream().noneMatch(isSevered)
+                && StallRule.followerProgress(state) != followerProgress;
+        stalled = waits && !catchesUp && state.highWatermark() == highWatermark ? stalled + 1 : 0;
+        followerProgress = StallRule.followerProgress(state);
         highWatermark = state.highWatermark();
         if (StallRule.stepsDown(
                         state,
