@@ -47,9 +47,10 @@ record BarChart(String title, List<Group> groups) {
                 .append(rect("kafka", LEFT, 35, 12, 12))
                 .append(text("soft", LEFT + 18, 45, "Apache Kafka"))
                 .append(rect("barnabas", LEFT + 120, 35, 12, 12))
-                .append(text("soft", LEFT + 138, 45, "Barnabas"))
-                .append(range(LEFT + 220, LEFT + 244, 41))
-                .append(text("soft", LEFT + 250, 45, "Range within the run"));
+                .append(text("soft", LEFT + 138, 45, "Barnabas"));
+        if (groups.stream().anyMatch(group -> Tables.numbers(group.barnabas()).size() > 1)) {
+            svg.append(range(LEFT + 220, LEFT + 244, 41)).append(text("soft", LEFT + 250, 45, "Range within the run"));
+        }
         int top = TOP;
         for (Group group : groups) {
             svg.append(text("label", 12, top + 15, group.label()))
