@@ -192,12 +192,9 @@ final class YamlValue {
         List<String> unknown =
                 fields.keySet().stream().filter(key -> !known.contains(key)).toList();
         for (String key : unknown) {
-            String closest = Spelling.closest(key, known);
             requireNonNull(fields.remove(key))
-                    .refuse("unknown key '" + key + "'; "
-                            + (Spelling.distance(key.toLowerCase(Locale.ROOT), closest) <= Math.max(2, key.length() / 3)
-                                    ? "did you mean " + closest + "?"
-                                    : "expected " + String.join(", ", known)));
+                    .refuse("unknown key '" + key + "'"
+                            + Spelling.suggestion(key, known, "; expected " + String.join(", ", known)));
         }
         if (unknown.isEmpty() && (node instanceof MappingNode || isEmpty())) {
             required.stream()

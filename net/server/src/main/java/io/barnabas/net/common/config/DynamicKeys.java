@@ -200,10 +200,11 @@ public final class DynamicKeys {
             return "setting '" + plain
                     + "' is read only when a node starts: change it in node.properties and restart the node";
         }
-        String meant = Optional.ofNullable(TopicConfigs.all().get(name))
+        Optional<String> meant = Optional.ofNullable(TopicConfigs.all().get(name))
                 .flatMap(topic -> topic.nodeSettings().stream().findFirst())
                 .map(Setting::name)
-                .orElseGet(() -> Spelling.closest(plain, List.copyOf(all().keySet())));
-        return "unknown node config '" + name + "'; did you mean " + meant + "?";
+                .or(() -> all().containsKey(plain) ? Optional.of(plain) : Spelling.meant(plain, all().keySet()));
+        return "unknown node config '" + name + "'"
+                + meant.map(known -> "; did you mean " + known + "?").orElse("");
     }
 }

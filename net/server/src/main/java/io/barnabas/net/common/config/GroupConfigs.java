@@ -278,8 +278,7 @@ public final class GroupConfigs {
         own.putAll(changed);
         return GROUP.validationError(
                         changed,
-                        name -> "unknown group config '" + name + "'; did you mean "
-                                + Spelling.closest(name, all().keySet()) + "?")
+                        name -> "unknown group config '" + name + "'" + Spelling.suggestion(name, all().keySet()))
                 .or(() -> BOUNDS.stream()
                         .flatMap(bound -> bound.validationError(changed, node).stream())
                         .findFirst())

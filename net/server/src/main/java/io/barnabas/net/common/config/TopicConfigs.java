@@ -310,7 +310,7 @@ public final class TopicConfigs {
         List<String> usual = shownFor(Map.of()).keySet().stream()
                 .filter(known -> !known.equals(FOLLOWS.name()) && !known.equals(DELAY_SCHEDULE.name()))
                 .toList();
-        return "unknown topic config '" + name + "'; did you mean " + Spelling.closest(name, usual) + "?";
+        return "unknown topic config '" + name + "'" + Spelling.suggestion(name, usual);
     }
 
     /**

@@ -236,11 +236,12 @@ class TopicConfigsTest {
     void refusesKeysThatAreNone(String key) {
         assertThat(TopicConfigs.validationError(Map.of(key, "1"), Map.of()))
                 .hasValueSatisfying(
-                        validationError -> assertThat(validationError).contains("'" + key + "'", "did you mean "));
+                        validationError -> assertThat(validationError).contains("unknown topic config '" + key + "'"));
     }
 
     @Test
     void aMisspeltKeyIsAnsweredWithTheRightOne() {
+        assertThat(TopicConfigs.unknown("flux.capacity")).doesNotContain("did you mean");
         assertThat(TopicConfigs.unknown("retention.mss")).endsWith("did you mean retention.ms?");
         assertThat(TopicConfigs.unknown("log.segment.bytes")).endsWith("did you mean segment.bytes?");
     }

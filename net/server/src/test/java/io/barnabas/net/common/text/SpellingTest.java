@@ -3,15 +3,20 @@ package io.barnabas.net.common.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SpellingTest {
-
-    private static final List<String> NAMES = List.of("segment.ms", "cleanup.policy", "retention.ms");
+    private static final List<String> NAMES = List.of("orders", "payments", "list", "a", "retention.ms");
 
     @Test
-    void theNameThatIsMeantIsFoundInAnyLetterCase() {
-        assertThat(Spelling.closest("CLEANUP.POLICY", NAMES)).isEqualTo("cleanup.policy");
-        assertThat(Spelling.closest("Retension.ms", NAMES)).isEqualTo("retention.ms");
+    void onlyACloseNameIsSuggested() {
+        Map.of("ordrs", "orders", "order", "orders", "Orders", "orders", "lsit", "list", "retention", "retention.ms")
+                .forEach((typed, meant) ->
+                        assertThat(Spelling.meant(typed, NAMES)).contains(meant));
+        for (String typed : List.of("refunds", "b", "orders", "", "cleanup.policy", "last-orders-2026")) {
+            assertThat(Spelling.meant(typed, NAMES)).as(typed).isEmpty();
+        }
+        assertThat(Spelling.suggestion("orders", List.of())).isEmpty();
     }
 }

@@ -51,8 +51,7 @@ final class NodeLoggers {
         Optional<String> validationError = Stream.concat(change.set().keySet().stream(), change.unset().stream())
                 .filter(name -> !loggers.containsKey(name))
                 .findFirst()
-                .map(name -> "logger '" + name + "' does not exist; did you mean "
-                        + Spelling.closest(name, List.copyOf(loggers.keySet())) + "?")
+                .map(name -> "logger '" + name + "' does not exist" + Spelling.suggestion(name, loggers.keySet()))
                 .or(() -> change.set().values().stream()
                         .filter(level -> !LEVELS.contains(level.strip().toUpperCase(Locale.ROOT)))
                         .findFirst()

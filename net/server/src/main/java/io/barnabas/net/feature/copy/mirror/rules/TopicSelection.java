@@ -129,9 +129,11 @@ public final class TopicSelection {
         return options.entrySet().stream()
                 .filter(option -> topics.stream().noneMatch(option.getValue()))
                 .map(option -> "--topic " + option.getKey() + " matches no topic that is visible in the other cluster"
-                        + (isExpression(option.getKey()) || topics.isEmpty()
+                        + (isExpression(option.getKey())
                                 ? ""
-                                : " (the closest is " + Spelling.closest(option.getKey(), topics) + ")"))
+                                : Spelling.meant(option.getKey(), topics)
+                                        .map(topic -> " (the closest is " + topic + ")")
+                                        .orElse("")))
                 .toList();
     }
 }
