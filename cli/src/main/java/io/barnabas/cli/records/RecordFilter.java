@@ -25,8 +25,9 @@ public final class RecordFilter {
             names = "--where",
             paramLabel = "FIELD=VALUE",
             converter = FieldConverter.class,
-            description = "Print only records whose JSON value, decoded if necessary, has this field value, such"
-                    + " as customer.city=Rome.")
+            description =
+                    "Print only records whose JSON value, decoded if necessary, has a field that passes this test, such"
+                            + " as customer.city=Rome or 'delay>120'. The operators are =, !=, <, <=, > and >=.")
     private @Nullable JsonField field;
 
     /** Whether a record is selected; it is decoded only when there is something to look for. */

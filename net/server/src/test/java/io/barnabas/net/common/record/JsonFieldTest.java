@@ -34,14 +34,28 @@ class JsonFieldTest {
             note=                 | {"note":""}                      | true
             note=                 | {"other":""}                     | false
             note={}               | {"note":{}}                      | false
+            delay>120             | {"delay":121}                    | true
+            delay>120             | {"delay":120.0}                  | false
+            delay >= 120          | {"delay":120.0}                  | true
+            delay>120             | {"delay":"9"}                    | false
+            delay>120             | {"delay":"130"}                  | true
+            delay<120             | {"delay":null}                   | false
+            delay<=-1.5           | {"delay":-2}                     | true
+            id>9007199254740992   | {"id":9007199254740993}          | true
+            day<2026-02-01        | {"day":"2026-01-31T23:00"}       | true
+            city!=Rome            | {"city":"Oslo"}                  | true
+            city != "Rome"        | {"city":"Rome"}                  | false
+            city!=Rome            | {"town":"Oslo"}                  | false
+            tag=<b>               | {"tag":"<b>"}                    | true
+            a>b=c                 | {"a>b":"c"}                      | true
             """)
     void numbersAreComparedAsNumbersAndAllElseAsText(String where, String json, boolean matches) {
         assertThat(JsonField.of(where).test(json)).isEqualTo(matches);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"price>=5", "price<=5", "city!=Rome", "price>5", "=5"})
-    void anotherComparisonIsRefusedInsteadOfFindingNothing(String where) {
-        assertThatThrownBy(() -> JsonField.of(where)).hasMessageContaining("city=Rome");
+    @ValueSource(strings = {"price", "=5", ">5", "price>", "price<>5", "price=>5", "price>1,5", "price>120ms"})
+    void aMalformedFilterIsRefusedInsteadOfFindingNothing(String where) {
+        assertThatThrownBy(() -> JsonField.of(where)).hasMessageContaining("is not a valid");
     }
 }
