@@ -1,7 +1,12 @@
 package io.barnabas.log.metrics;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /** The latencies and counters of all replicas of a node. Any thread may record, without a lock. */
 public final class LogMetrics {
@@ -32,6 +37,24 @@ public final class LogMetrics {
     public final LongAdder messagesSent = new LongAdder();
 
     private final AtomicLongArray failovers = new AtomicLongArray(FailoverCause.values().length);
+
+    /** The changes that {@link #takeLeaderChanges} has not returned, by the former leader and the cause. */
+    private final Map<List<?>, LeaderChange> leaderChanges = new ConcurrentHashMap<>();
+
+    /** Notes that this node leads a partition in place of another node. */
+    public void leaderChanged(String partition, int from, Optional<FailoverCause> failure) {
+        leaderChanges.merge(
+                List.of(from, failure),
+                new LeaderChange(from, failure, partition, 1),
+                (before, _) -> new LeaderChange(from, failure, before.example(), before.partitions() + 1));
+    }
+
+    /** Returns the changes of leaders since the last call. */
+    public List<LeaderChange> takeLeaderChanges() {
+        return leaderChanges.keySet().stream()
+                .flatMap(key -> Stream.ofNullable(leaderChanges.remove(key)))
+                .toList();
+    }
 
     /** Counts a partition whose lost leader this node has replaced. */
     public void failover(FailoverCause cause) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,10 +44,16 @@ final class FailoverLog {
     /** Notes that a partition has a leader on this node now. */
     synchronized void replaced(String partition, Loss loss, long nowNs) {
         metrics.failover(loss.cause());
+        metrics.leaderChanged(partition, loss.node(), Optional.of(loss.cause()));
         open.merge(
                 new Key(loss.node(), loss.cause()),
                 new Summary(partition, 1, nowNs - loss.atNs(), nowNs, nowNs),
                 Summary::plus);
+    }
+
+    /** Notes that a partition has a leader on this node now, because the former one has asked for that. */
+    void handedOver(String partition, int from) {
+        metrics.leaderChanged(partition, from, Optional.empty());
     }
 
     /** Logs the failovers that have ended. */

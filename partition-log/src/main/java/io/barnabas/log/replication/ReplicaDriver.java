@@ -65,6 +65,9 @@ final class ReplicaDriver {
     /** The loss of the last leader; null when another one has served since, or announced itself. */
     private FailoverLog.@Nullable Loss loss;
 
+    /** The leader that has asked this replica to take over; forgotten like {@link #loss}. */
+    private @Nullable ReplicaId handingOver;
+
     /** The high watermark that the leader has told this follower. */
     private volatile long leaderWatermark = UNKNOWN;
 
@@ -174,8 +177,11 @@ final class ReplicaDriver {
                     environment.elected().accept(replica);
                     if (loss != null) {
                         environment.failovers().replaced(replica.toString(), loss, System.nanoTime());
-                        loss = null;
+                    } else if (handingOver != null) {
+                        environment.failovers().handedOver(replica.toString(), handingOver.node());
                     }
+                    loss = null;
+                    handingOver = null;
                 }
             }
             case Effect.LeadershipLost deposed -> leader.end(AppendRefusal.NOT_LEADER, replica + " lost leadership");
@@ -248,6 +254,9 @@ final class ReplicaDriver {
                 || message instanceof Message.VoteRequest
                 || message instanceof Message.FindLeader) {
             noteLoss(new FailoverLog.Loss(from.node(), FailoverCause.STEPPED_DOWN, System.nanoTime()));
+        }
+        if (message instanceof Message.TimeoutNow) {
+            handingOver = from;
         }
         if (message instanceof Message.TimeoutNow && !replica.mayStand()) {
             // Without its topic's settings a leader would take the local log for the whole one.
@@ -536,6 +545,7 @@ final class ReplicaDriver {
         if (settled) {
             watch.rest();
             loss = state.role() instanceof Leading ? loss : null;
+            handingOver = state.role() instanceof Leading ? handingOver : null;
         }
         if (stopped == null && (!settled || state.role() instanceof Leading || space.isWaiting())) {
             wantTick();
